@@ -91,18 +91,10 @@ const thread: Run = async (stage, size) => {
     await press(stage, `${rowOf(root)} .replies-button`);
     await shown(stage, slot(ids.at(-1)));
   });
-  const earlier = stage.app.page.locator('.thread-earlier');
-  const showEarlier = async (): Promise<void> => {
-    const first = stage.app.page.locator('.thread [data-answers-root="true"] > *').first();
-    const before = await first.getAttribute('data-message');
-    await press(stage, '.thread-earlier');
-    await shown(stage, `.thread [data-root="true"] + * > :not([data-message="${before}"])`);
-  };
-  if ((await earlier.count()) > 0) {
-    await stage.time('page to the first', async () => {
-      while ((await earlier.count()) > 0) await showEarlier();
-    });
-  }
+  await stage.time('scroll to the first', async () => {
+    await stage.app.page.locator('.thread-list').evaluate((list) => list.scrollTo(0, 0));
+    await shown(stage, slot(root));
+  });
   await stage.time('scroll to the end', async () => {
     await stage.app.page
       .locator('.thread-list')

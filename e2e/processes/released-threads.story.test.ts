@@ -33,7 +33,9 @@ describe.each(releasesSince('72161344e'))('of %s', (release) => {
     const rows = (topic?: string) => ada.request('loadRows', { group, from: 1, limit: 500, topic });
     const textsIn = (all) => all.flatMap(({ text }) => text ?? []);
     const thread = (message: string) =>
-      ada.request('getThread', { group, message, before: 1_000, limit: 9 }).then(textsIn);
+      ada
+        .request('getThread', { group, message, from: 2, limit: 9 })
+        .then(({ rows: answers }) => textsIn(answers));
     expect(textsIn(await rows(topics.boats))).toEqual([
       'Who paints?',
       'The colour',

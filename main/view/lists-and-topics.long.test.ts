@@ -486,7 +486,11 @@ test('an answer stays in its thread, moves with its root, and leaves nothing whe
     { replyCount: 3, repliers: [ann.key, cleo.key, ben.key] },
   ]);
   const later = viewOf([...log, ann.moves(root.id, FOOD), ben.deletes(first)]);
-  expect(textsOf(later.thread(root.id, 99, 9))).toEqual(['4 lake 1', '5 shared']);
+  expect(textsOf(later.thread({ message: root.id, limit: 9 }).rows)).toEqual([
+    '1 root',
+    '2 lake 1',
+    '3 shared',
+  ]);
   expect(textsOf(later.rowsIn(EVERYTHING, 2, 9))).toEqual(['2 root', '3 shared']);
   const topics = [{ id: FOOD, name: 'Food', by: ann.key, isClosed: false }];
   const { hits } = later.search({ query: 'lake in:food', topics, before: null, limit: 9 });
@@ -561,7 +565,9 @@ test('whatever answers name, each is seen, and a live view and its feed equal a 
         expect([shown[i], placed(afresh.rowsIn(filter, 1, 99))]).toEqual([wanted, placed(wanted)]);
       });
       const seen = afresh.rowsIn(EVERYTHING, 1, 99).flatMap((row) => {
-        const answers = afresh.thread(row.id, 99, 99);
+        const answers = afresh
+          .thread({ message: row.id, limit: 99 })
+          .rows.filter(({ id }) => id !== row.id);
         expect(answers).toHaveLength(row.replyCount ?? 0);
         return [row, ...answers].map(({ id }) => id);
       });

@@ -825,10 +825,19 @@ test('a thread has all direct and indirect replies in log order, the newest page
     answers(6, 1, 1, 'c'),
   );
   const reader = await readAll(newFolder(), log);
-  const page = (before: Seq) =>
-    reader.follower.answer({ kind: 'thread', message: idOf(1), before, limit: 2 });
-  expect(page(100)).toMatchObject([{ text: 'b', seq: 5 }, { text: 'c' }]);
-  expect(page(5)).toMatchObject([{ text: 'a', threadRoot: idOf(1) }]);
+  const page = (start = {}) =>
+    reader.follower.answer({ kind: 'thread', message: idOf(1), limit: 2, ...start });
+  const end = [
+    { text: 'b', seq: 5, rowIndex: 3 },
+    { text: 'c', rowIndex: 4 },
+  ];
+  expect(page()).toMatchObject({ rowCount: 4, rows: end });
+  expect(page({ seq: 5 }).rows).toMatchObject(end);
+  expect(page({ from: 1 }).rows).toMatchObject([
+    { text: 'root' },
+    { text: 'a', threadRoot: idOf(1) },
+  ]);
+  expect(page({ from: 2 }).rows).toMatchObject([{ text: 'a' }, { text: 'b' }]);
   reader.follower.close();
 });
 

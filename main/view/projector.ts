@@ -342,7 +342,7 @@ export class Projector {
       case 'find':
         return view.find(query.ids);
       case 'thread':
-        return view.thread(query.message, query.before, query.limit);
+        return view.thread(query);
       case 'details':
         return view.details(query.id);
       case 'search': {

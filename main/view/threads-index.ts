@@ -114,9 +114,13 @@ export class ThreadsIndex {
     return (this.#sql.root.get(message) as RowIndex | undefined) ?? null;
   }
 
-  /** The newest `limit` answers above a row index. */
-  answersTo(root: Uint8Array, before: RowIndex, limit: number): readonly RowIndex[] {
-    return this.#sql.answers.all(root, before, limit) as RowIndex[];
+  /** The number of a thread's answers above a row index. */
+  countBefore(root: Uint8Array, before: RowIndex): number {
+    return this.#sql.countBefore.get(root, before) as number;
+  }
+
+  answersTo(root: Uint8Array, skipped: number, limit: number): readonly RowIndex[] {
+    return this.#sql.answers.all(root, limit, skipped) as RowIndex[];
   }
 
   /** The threads in which answers stay from a row index on. */
@@ -156,6 +160,9 @@ function prepare(db: SqlDatabase) {
     canBeRoot: value(`SELECT kind <= ${ERASED_ROW} AND NOT ${isThreadOnly} FROM rows WHERE id = ?`),
     isThreadOnly: value(`SELECT ${isThreadOnly} FROM rows WHERE place = ?`),
     count: value('SELECT count(*) FROM rows WHERE thread = ?'),
+    countBefore: value(
+      'SELECT count(*) FROM rows INDEXED BY answers WHERE thread = ? AND place < ?',
+    ),
     repliers: value(
       `SELECT ${AUTHOR} FROM (
          SELECT author_number, kind FROM rows INDEXED BY answers WHERE thread = ? ORDER BY place DESC LIMIT ${REPLIERS_AMONG}
@@ -163,7 +170,7 @@ function prepare(db: SqlDatabase) {
     ),
     root: value('SELECT place FROM rows WHERE id = (SELECT thread FROM rows WHERE id = ?)'),
     answers: value(
-      'SELECT place FROM rows INDEXED BY answers WHERE thread = ? AND place < ? ORDER BY place DESC LIMIT ?',
+      'SELECT place FROM rows INDEXED BY answers WHERE thread = ? ORDER BY place LIMIT ? OFFSET ?',
     ),
     active: value(
       `SELECT DISTINCT thread FROM ${threadOnlyRows} AND place >= ? AND thread IS NOT NULL`,

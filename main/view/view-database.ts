@@ -31,6 +31,8 @@ import {
   type RowIndex,
   type ProtocolSummary,
   type Row,
+  type ThreadQuery,
+  type ThreadRows,
 } from '../../shared/view/row.ts';
 import { searchableTextOf, matchSearchTerms, parseSearch } from '../../shared/view/search-text.ts';
 import { listNotificationFor } from '../../shared/view/seats.ts';
@@ -391,9 +393,25 @@ export class ViewDatabase {
   }
 
   /** The newest `limit` answers in a thread with a seq below `before`, in log order. */
-  thread(root: MessageId, before: Seq, limit: number): Row[] {
+  thread({ from, limit, message, seq }: ThreadQuery): ThreadRows {
     const { threads } = this.#tables;
-    return this.rowsAt(threads.answersTo(idBytes(root), this.rowIndexOf(before), limit));
+    const root = idBytes(message);
+    const roots = this.find([message]);
+    const indexAt = (rowIndex: RowIndex): RowIndex =>
+      1 + roots.length + threads.countBefore(root, rowIndex);
+    const rowCount = indexAt(this.rowCount + 1) - 1;
+    const first =
+      from ??
+      (seq === undefined ? Math.max(1, rowCount - limit + 1) : indexAt(this.rowIndexOf(seq)));
+    const head = roots.slice(first - 1);
+    const skipped = Math.max(0, first - 1 - roots.length);
+    const answers = this.rowsAt(threads.answersTo(root, skipped, limit - head.length));
+    const rows = [...head, ...answers].map((row, at) => ({
+      ...row,
+      rowIndex: first + at,
+      protocolEventsBefore: null,
+    }));
+    return { rowCount, rows };
   }
 
   /** Null for a message that is not final. */

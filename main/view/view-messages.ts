@@ -23,7 +23,14 @@ import type {
   SkippedRows,
   Unread,
 } from '../../shared/view/query-results.ts';
-import type { RowFilter, RowIndex, ProtocolSummary, Row } from '../../shared/view/row.ts';
+import type {
+  RowFilter,
+  RowIndex,
+  ProtocolSummary,
+  Row,
+  ThreadQuery,
+  ThreadRows,
+} from '../../shared/view/row.ts';
 import type { ParsedSearch } from '../../shared/view/search-text.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
@@ -129,7 +136,7 @@ export interface ViewAnswers {
   readonly show: null;
   readonly lists: readonly ListVersion[];
   readonly find: readonly Row[];
-  readonly thread: readonly Row[];
+  readonly thread: ThreadRows;
   readonly details: MessageDetails | null;
   readonly search: SearchResult;
 }
@@ -169,13 +176,7 @@ export type ViewQuery =
   | { readonly kind: 'lists'; readonly limit: number }
   /** Rows of messages, without those that are not final. */
   | { readonly kind: 'find'; readonly ids: readonly MessageId[] }
-  /** See `getThread` in shared/ipc/requests.ts. */
-  | {
-      readonly kind: 'thread';
-      readonly message: MessageId;
-      readonly before: Seq;
-      readonly limit: number;
-    }
+  | ({ readonly kind: 'thread' } & ThreadQuery)
   /** Null for a message that is not final. */
   | { readonly kind: 'details'; readonly id: MessageId }
   | ({ readonly kind: 'search' } & ViewSearchQuery);

@@ -215,8 +215,15 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     readInvite: () => answers.invite,
     sendText: ({ replyTo, text }) => send(text, replyTo),
     loadRows: ({ from, limit }) => load(from, limit),
-    getThread: ({ before, limit }) =>
-      answers.thread.filter(({ seq }) => seq < before).slice(-limit),
+    getThread: ({ from, limit, message, seq }) => {
+      const known = [...answers.snapshot.conversation.rows, ...answers.far];
+      const all = [...known.filter(({ id }) => id === message).slice(0, 1), ...answers.thread];
+      const rows = all.map((row, at) => ({ ...row, rowIndex: at + 1 }));
+      const first = from ?? rows.find((row) => row.seq === seq)?.rowIndex;
+      const wanted =
+        first === undefined ? rows.slice(-limit) : rows.slice(first - 1, first - 1 + limit);
+      return { rowCount: all.length, rows: wanted };
+    },
     findMessages: ({ messages }) => answers.far.filter(({ id }) => messages.includes(id)),
     getLists: () =>
       answers.far.flatMap((row) =>

@@ -48,7 +48,9 @@ function pretendListLayout(): void {
   Object.defineProperty(HTMLDivElement.prototype, 'scrollHeight', {
     configurable: true,
     get(this: HTMLElement): number {
-      return this.className === 'list' ? Math.max(SCREEN_PX, heightOf(this.firstElementChild)) : 0;
+      return /^(thread-)?list$/.test(this.className)
+        ? Math.max(SCREEN_PX, heightOf(this.firstElementChild))
+        : 0;
     },
   });
 }

@@ -28,7 +28,7 @@ import type { TapStorage } from '../taps.ts';
 import { err, ok, type Result } from '../util/result.ts';
 import { ARCHIVE_HITS_MAX, NO_ARCHIVE_HITS } from '../view/archive-hits.ts';
 import type { ListVersion } from '../view/query-results.ts';
-import { type RowIndex, type Row, UNREAD_MAX } from '../view/row.ts';
+import { type RowIndex, type Row, type ThreadRows, UNREAD_MAX } from '../view/row.ts';
 import type { SeqGap } from '../view/seq-gap.ts';
 import type { CallServers } from '../webrtc/call-servers.ts';
 import { callReport, type CallSession, type ScreenSource } from './calls.ts';
@@ -704,11 +704,16 @@ export const QUERY_REQUESTS = {
   getLists: groupRequest('transient', { limit: integer(1, 100) }, orEmpty<ListVersion>),
   /** The rows of these messages; messages that are not final are omitted. */
   findMessages: groupRequest('transient', { messages: listOf(message, 100) }, orEmpty<Row>),
-  /** The newest final answers in a message's thread, with a seq below `before`, in log order. */
+  /** See `ThreadQuery`. */
   getThread: groupRequest(
     'transient',
-    { message, before: positiveInteger, limit: integer(1, 500) },
-    orEmpty<Row>,
+    {
+      message,
+      from: v.optional(positiveInteger),
+      seq: v.optional(positiveInteger),
+      limit: integer(1, 500),
+    },
+    (): ThreadRows => ({ rowCount: 0, rows: [] }),
   ),
   /** Null for a message that is not final. */
   getDetails: groupRequest('transient', { message }, orNull<MessageDetails>),

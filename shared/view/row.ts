@@ -150,3 +150,17 @@ export interface ProtocolSummary {
   /** Voters that dropped out within this summary. */
   readonly droppedVoters: readonly PeerKey[];
 }
+
+/** A part of a thread. Its rows are numbered within the thread, whose first message is row 1. */
+export interface ThreadRows {
+  readonly rowCount: number;
+  readonly rows: readonly Row[];
+}
+
+/** Asks for `limit` rows of a message's thread: from the row `from` on, or else from the answer with this `seq` on, or else the last ones. */
+export interface ThreadQuery {
+  readonly message: MessageId;
+  readonly from?: RowIndex | undefined;
+  readonly seq?: Seq | undefined;
+  readonly limit: number;
+}

@@ -21,7 +21,7 @@ import { announcementScopeOf, isAnnouncement } from '../../../shared/announcemen
 import { t } from '../../../shared/i18n/texts.ts';
 import type { PendingCall } from '../../../shared/view/fold-pending.ts';
 import { concealmentOf } from '../../../shared/view/concealment.ts';
-import type { PersonKey } from '../../../shared/model.ts';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { isOutOfOrder } from '../../../shared/view/late-arrival.ts';
 import type { ProtocolSummary, RowIndex } from '../../../shared/view/row.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -60,6 +60,8 @@ import { skipsNumbers, useSeqGap } from '../message/use-seq-gap.ts';
 
 export interface ConversationRowProps extends RowWithNeighbours {
   readonly rowIndex: RowIndex;
+  /** The first message of the thread within which `rowIndex` counts. */
+  readonly thread: MessageId | undefined;
   readonly selfPerson: PersonKey;
   /** Latest timestamp of any row above, ignoring future timestamps; 0 if there is none. */
   readonly newestAbove: number;
@@ -97,6 +99,7 @@ export function ConversationRow(props: ConversationRowProps) {
   const isFoldedAway = isByBlocked && !props.unfolded;
   const isSetApart =
     isByBlocked ||
+    (above?.kind === 'message' && above.id === props.thread) ||
     props.isBelowHistoryGap ||
     hasDayDivider ||
     hasUnreadDivider ||
@@ -165,7 +168,7 @@ function displayStateOf(chat: ChatState, props: ConversationRowProps, mode: Disp
     name: senderName(chat.status, row),
     colour: shownColourOf(chat, author),
     state: effectiveStateOf(chat, row),
-    seqAbove: shownSeqAbove(chat, rowIndex, mode),
+    seqAbove: props.thread === undefined ? shownSeqAbove(chat, rowIndex, mode) : null,
     isAnnouncement:
       row.topic !== undefined &&
       content.kind === 'text' &&
@@ -177,7 +180,7 @@ function displayStateOf(chat: ChatState, props: ConversationRowProps, mode: Disp
     isDirect: chat.status?.direct !== undefined,
     isBookmarked: chat.bookmarks.has(id),
     pinnedBy: pin && authorName(chat.status, pin.by),
-    replies: replyCountOf(chat.conversation, row),
+    replies: id === props.thread ? 0 : replyCountOf(chat.conversation, row),
     alwaysShowsNumber: chat.app.settings.showsProtocol,
   };
 }

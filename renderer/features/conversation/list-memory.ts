@@ -4,7 +4,7 @@ import { useActions } from '../../store/store-context.tsx';
 import type { ScrollTarget } from './list-controller.ts';
 
 interface ListMemory {
-  /** By group and topic, for the lists that the user has left above their end. */
+  /** By place, for the lists that the user has left above their end. */
   readonly positions: Map<string, Extract<ScrollTarget, { kind: 'row' }>>;
   /** The ids of the expanded texts. A position may lie inside one. */
   readonly unfolded: Set<string>;

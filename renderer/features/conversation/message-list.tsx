@@ -41,10 +41,13 @@ export function MessageList(props: MessageListProps) {
 function VirtualMessageList(props: MessageListProps) {
   const conversation = useChat((state) => state.conversation);
   const { dividerIndex, hasMissedMessages, unreadCount } = useChat((state) => state.attention);
-  const { setViewingEnd, setConversationVisible } = useActions();
+  const request = useChat((state) => state.scrollRequest);
+  const lastSent = useChat((state) => state.lastSent);
+  const { setViewingEnd, setConversationVisible, showRange } = useActions();
   const focused = useFocused() && !props.isCovered;
   const [hasOpened, setOpened] = useState(false);
-  const list = useList(conversation, hasMissedMessages ? dividerIndex : null);
+  const missed = hasMissedMessages ? dividerIndex : null;
+  const list = useList({ conversation, lastSent, missed, request, showRange });
   useSearchHighlights(list.scroller);
   useCopying(list.scroller, conversation);
   const announcement = useAnnouncement(props.selfPerson);
@@ -93,6 +96,7 @@ function VirtualMessageList(props: MessageListProps) {
             list={list}
             conversation={conversation}
             selfPerson={props.selfPerson}
+            dividerIndex={dividerIndex}
             isStill={isStill}
           />
         </MessagePopups>

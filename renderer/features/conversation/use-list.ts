@@ -11,10 +11,11 @@ import {
 import type { RowIndex } from '../../../shared/view/row.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 import { useRecentKeystroke } from '../../hooks/use-recent-keystroke.ts';
+import type { ScrollRequest } from '../../store/chat-state.ts';
 import type { ConversationState } from '../../store/conversation/conversation.ts';
 import { windowAfter, windowAt } from '../../store/conversation/row-window.ts';
 import { type RowRange, totalRowCount } from '../../store/conversation/rows.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { useChat } from '../../store/store-context.tsx';
 import { activeQueryOf, firstMatchIn } from '../search/use-highlights.ts';
 import { ListController, type ScrollState, type ScrollTarget } from './list-controller.ts';
 import { useListMemory } from './list-memory.ts';
@@ -24,7 +25,19 @@ const LOAD_AHEAD = 60;
 
 type ControllerRef = RefObject<ListController | null>;
 
-export interface List extends ScrollState {
+/** What a list shows: the conversation, or a thread. */
+export interface ListSource {
+  readonly conversation: ConversationState;
+  /** The first missed message, until the user has read to the end. */
+  readonly missed: RowIndex | null;
+  readonly request: ScrollRequest | null;
+  /** Changes whenever the user sends a message to this place; null before the first. */
+  readonly lastSent: string | number | null;
+  /** Asks for the final rows of a range. */
+  readonly showRange: (from: RowIndex, to: RowIndex) => void;
+}
+
+export interface List extends ScrollState, Pick<ListSource, 'request'> {
   readonly scroller: RefObject<HTMLDivElement | null>;
   readonly controller: ControllerRef;
   /** The rows to mount. */
@@ -32,15 +45,15 @@ export interface List extends ScrollState {
   readonly leaveEnd: () => void;
 }
 
-/** `missed` is the first missed message, until the user has read to the end; null if there is none. */
-export function useList(conversation: ConversationState, missed: RowIndex | null): List {
+export function useList(source: ListSource): List {
+  const { conversation, missed, request } = source;
   const total = totalRowCount(conversation);
   const scroller = useRef<HTMLDivElement>(null);
   const controller = useRef<ListController>(null);
   const isTyping = useRecentKeystroke();
   const { positions } = useListMemory();
   const group = useChat(({ app }) => app.selected);
-  const [place] = useState(`${group} ${conversation.topic}`);
+  const [place] = useState(`${group} ${conversation.thread ?? conversation.topic}`);
   const [start] = useState(positions.get(place));
   const [state, setState] = useState<ScrollState>({
     atEnd: start === undefined,
@@ -70,16 +83,16 @@ export function useList(conversation: ConversationState, missed: RowIndex | null
       controller.current = null;
     };
   }, [place, positions]);
-  usePageKeys(controller);
+  usePageKeys(controller, conversation.thread !== undefined);
   useListener(document, 'input', ({ target }) => {
     if (target instanceof HTMLTextAreaElement) controller.current?.releaseTarget();
   });
-  useLoadedRows(range, conversation.rowCount);
-  useJumpOnSending(controller);
-  useScrollRequest(controller);
+  useLoadedRows(range, source);
+  useJumpOnSending(controller, source);
+  useScrollRequest(controller, request);
 
   const leaveEnd = useCallback(() => controller.current?.leaveEnd(), []);
-  return { ...state, scroller, controller, range, leaveEnd };
+  return { ...state, scroller, controller, range, leaveEnd, request };
 }
 
 /** The row window and its setter. Each change of the conversation gives a new range. */
@@ -105,30 +118,30 @@ function useRowWindow(conversation: ConversationState, first: RowIndex, controll
   return [shown.range, setRange] as const;
 }
 
-function useLoadedRows({ from, to }: RowRange, rowCount: number): void {
-  const { showRange } = useActions();
+function useLoadedRows({ from, to }: RowRange, { conversation, showRange }: ListSource): void {
+  const { rowCount } = conversation;
   useEffect(() => {
     if (from <= rowCount)
       showRange(Math.max(1, from - LOAD_AHEAD), Math.min(rowCount, to + LOAD_AHEAD));
   }, [from, rowCount, showRange, to]);
 }
 
-/** Page Up and Page Down in the composer scroll the list, unless the draft is long enough to scroll itself. */
-function usePageKeys(controller: ControllerRef): void {
+/** Page Up and Page Down in a composer scroll the list above it, unless the draft is long enough to scroll itself. */
+function usePageKeys(controller: ControllerRef, isThread: boolean): void {
   useListener(document, 'keydown', (event) => {
     const { altKey, ctrlKey, isComposing, key, metaKey, shiftKey, target } = event;
     if (key !== 'PageUp' && key !== 'PageDown') return;
     if (altKey || ctrlKey || isComposing || metaKey || shiftKey) return;
     const isField = target instanceof Element && target.matches('.composer-field');
     if (!isField || target.scrollHeight > target.clientHeight + 1) return;
+    if (isThread !== (target.closest('.thread') !== null)) return;
     event.preventDefault();
     controller.current?.scrollByPages(key === 'PageUp' ? -1 : 1);
   });
 }
 
 /** Scrolls to the end when the user sends a message. */
-function useJumpOnSending(controller: ControllerRef): void {
-  const lastSent = useChat((state) => state.lastSent);
+function useJumpOnSending(controller: ControllerRef, { lastSent }: ListSource): void {
   const shown = useRef(lastSent);
   useEffect(() => {
     if (lastSent !== shown.current && lastSent !== null) controller.current?.followEnd();
@@ -137,8 +150,7 @@ function useJumpOnSending(controller: ControllerRef): void {
 }
 
 /** Scrolls to the requested destination, or back to the position before the first of a series of jumps. */
-function useScrollRequest(controller: ControllerRef): void {
-  const request = useChat((state) => state.scrollRequest);
+function useScrollRequest(controller: ControllerRef, request: ScrollRequest | null): void {
   const query = useChat(activeQueryOf);
   const currentQuery = useEffectEvent(() => query);
   const origin = useRef<ScrollTarget>(null);

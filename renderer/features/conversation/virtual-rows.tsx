@@ -1,11 +1,11 @@
 /** Renders the message list's row window (row-window.ts) in normal flow, between the spacers that list-layout.ts sizes. */
 import { memo, useCallback, useLayoutEffect, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { PersonKey } from '../../../shared/model.ts';
+import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import type { RowIndex } from '../../../shared/view/row.ts';
 import { concealmentOf } from '../../../shared/view/concealment.ts';
 import { type AlbumTile, SINGLE_TILE, tilesIn } from '../../store/conversation/albums.ts';
-import type { ChatState, ScrollRequest } from '../../store/chat-state.ts';
+import type { ScrollRequest } from '../../store/chat-state.ts';
 import type { ConversationState } from '../../store/conversation/conversation.ts';
 import {
   isText,
@@ -21,6 +21,7 @@ import { useChat } from '../../store/store-context.tsx';
 import { daysAfter } from '../../text/month.ts';
 import { ErrorBoundary } from '../../ui/error-boundary.tsx';
 import { foldText } from '../message-text/message-text.tsx';
+import { useMessage } from '../message-text/quote.tsx';
 import { activeQueryOf } from '../search/use-highlights.ts';
 import {
   RowErrorFallback,
@@ -40,16 +41,17 @@ export function VirtualRows(props: {
   readonly list: List;
   readonly conversation: ConversationState;
   readonly selfPerson: PersonKey;
+  /** The row above which the unread divider stands. */
+  readonly dividerIndex: RowIndex | null;
   /** The list has opened and is at rest, so a row that mounts near its end has just arrived. */
   readonly isStill: boolean;
 }) {
-  const { conversation, list } = props;
-  const dividerIndex = useChat((state) => state.attention.dividerIndex);
+  const { conversation, dividerIndex, list } = props;
   const showsProtocol = useShowsProtocolRows();
-  const { toggle, unfolded } = useUnfolded(list.leaveEnd);
+  const { toggle, unfolded } = useUnfolded(list, conversation);
   const today = useToday();
   const blocks = useChat(useShallow(selectBlocks));
-  const { fade, highlighted } = useJumpHighlight();
+  const { fade, highlighted } = useJumpHighlight(list.request);
   const rows = mountedRanges(list, totalRowCount(conversation)).flatMap((range) => {
     const tiles = tilesIn(conversation, {
       ...range,
@@ -90,6 +92,7 @@ export function VirtualRows(props: {
         selfPerson={props.selfPerson}
         hasUnreadDivider={rowIndex === dividerIndex}
         showsProtocol={showsProtocol}
+        thread={conversation.thread}
         unfolded={id !== null && unfolded.has(id)}
         onToggle={toggle}
         isLast={rowIndex === lastMessage}
@@ -134,6 +137,7 @@ const Slot = memo(function Slot(props: SlotProps) {
         if (animationName === 'sought') onHighlightEnd?.();
       }}
     >
+      {shown.thread !== undefined && row.kind === 'message' && <Referenced id={row.id} />}
       <ErrorBoundary
         fallback={<RowErrorFallback seq={row.kind === 'placeholder' ? null : row.seq} />}
       >
@@ -143,9 +147,14 @@ const Slot = memo(function Slot(props: SlotProps) {
   );
 });
 
+/** Menus and the selection find their messages in the store, which has no rows of a thread. */
+function Referenced({ id }: { readonly id: MessageId }): null {
+  useMessage(id);
+  return null;
+}
+
 /** Row index of the briefly highlighted jump target; `fade` ends the highlight. */
-function useJumpHighlight(): { readonly highlighted: RowIndex | null; readonly fade: () => void } {
-  const scrollRequest = useChat((state) => state.scrollRequest);
+function useJumpHighlight(scrollRequest: ScrollRequest | null) {
   const [faded, setFaded] = useState<ScrollRequest | null>(null);
   const isNew = scrollRequest !== faded && scrollRequest?.kind === 'row';
   return {
@@ -155,11 +164,11 @@ function useJumpHighlight(): { readonly highlighted: RowIndex | null; readonly f
 }
 
 /** Tracks which long texts are expanded. */
-function useUnfolded(leaveEnd: () => void) {
+function useUnfolded({ leaveEnd, request }: List, conversation: ConversationState) {
   const ids = useListMemory().unfolded;
   const [unfolded, setUnfolded] = useState<ReadonlySet<string>>(() => new Set(ids));
-  const request = useChat((state) => state.scrollRequest);
-  const hit = useChat(foldedHitOf);
+  const isSearching = useChat((state) => activeQueryOf(state) !== '');
+  const hit = isSearching ? foldedHitOf(conversation, request) : null;
   useLayoutEffect(() => {
     if (hit !== null) setUnfolded(new Set(ids.add(hit)));
   }, [hit, ids, request]);
@@ -176,9 +185,11 @@ function useUnfolded(leaveEnd: () => void) {
 }
 
 /** The id of the message to which a search has jumped, if its text is long enough to be collapsed. */
-function foldedHitOf(state: ChatState): string | null {
-  const { conversation, scrollRequest } = state;
-  if (scrollRequest?.kind !== 'row' || activeQueryOf(state) === '') return null;
-  const row = rowAt(conversation, scrollRequest.rowIndex);
+function foldedHitOf(
+  conversation: ConversationState,
+  request: ScrollRequest | null,
+): string | null {
+  if (request?.kind !== 'row') return null;
+  const row = rowAt(conversation, request.rowIndex);
   return isText(row) && foldText(row.content.text) !== row.content.text ? row.id : null;
 }

@@ -9,6 +9,7 @@ import {
   type KeyboardEvent,
   memo,
   type MouseEvent,
+  use,
   useState,
 } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -22,7 +23,7 @@ import {
 } from '../../store/conversation/delivery.ts';
 import { isText, type ShownMessage, type ShownText } from '../../store/conversation/rows.ts';
 import { authorName, canSendToGroup, isAdmin } from '../../store/selectors.ts';
-import { useActions, useChat } from '../../store/store-context.tsx';
+import { PlaceContext, useActions, useChat } from '../../store/store-context.tsx';
 import { formatArrival, formatFull, formatTime, formatWritten, isoTime } from '../../text/dates.ts';
 import { MessageText } from '../message-text/message-text.tsx';
 import { Button } from '../../ui/button.tsx';
@@ -337,6 +338,7 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
   const hasText = !isTouch || props.part === 'alone';
   // In the conversation, an answer from a thread names that thread by its first message.
   const quoted = replyTo ?? (props.staysInThread ? undefined : content.thread);
+  const shownThread = use(PlaceContext)?.thread;
   const agenda = list?.event === undefined ? '' : agendaOf(text);
   const shown = {
     text: agenda === '' ? text : titleOf(text),
@@ -347,7 +349,9 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
   };
   return (
     <div className="row-body">
-      {quoted !== undefined && <Quote id={quoted} isTabbable={isActive} />}
+      {quoted !== undefined && quoted !== shownThread && (
+        <Quote id={quoted} isTabbable={isActive} />
+      )}
       {file !== undefined && (
         // The key remounts a picture or player that failed on corrupt data, once the file is repaired.
         <AttachedFile

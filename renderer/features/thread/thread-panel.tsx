@@ -3,13 +3,21 @@
  * the thread.
  */
 import { X } from 'lucide-react';
-import { type KeyboardEvent, lazy, type ReactNode, useEffect, useMemo, useRef } from 'react';
+import {
+  type KeyboardEvent,
+  lazy,
+  type ReactNode,
+  useEffect,
+  useMemo,
+  useRef,
+  useState,
+} from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { draftArgsOf } from '../../store/composer/place.ts';
-import { canSendToGroup, selectedGroup } from '../../store/selectors.ts';
+import { canSendToGroup } from '../../store/selectors.ts';
 import { PlaceContext, useActions, useChat } from '../../store/store-context.tsx';
 import { isClosedToUser, topicById } from '../../store/topics.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
@@ -46,11 +54,7 @@ export function ThreadPanel(props: {
   const close = (): void => openThread(null);
   const canAnswer = useChat(({ status }) => canSendToGroup(status));
   const panel = useRef<HTMLElement>(null);
-  const opensAtEnd = useChat(
-    ({ app, soughtAnswer }) =>
-      soughtAnswer === null && selectedGroup(app)?.unreadThreads?.includes(root) === true,
-  );
-  const followsEndRef = useRef(opensAtEnd);
+  const [lastSent, setLastSent] = useState<number | null>(null);
   useReturnFocus();
   useBackGesture(true, close);
   useCloseForConversation(isCovering);
@@ -84,18 +88,12 @@ export function ThreadPanel(props: {
       </header>
       <PlaceContext value={place}>
         <OnDemand loading={<div className="thread-list" />}>
-          <ThreadReplies {...{ followsEndRef, isCovered, root, selfPerson }} />
+          <ThreadReplies {...{ isCovered, lastSent, root, selfPerson }} />
         </OnDemand>
       </PlaceContext>
       {isClosed && <p className="thread-closed">{t.thread.closed}</p>}
       {canAnswer && (
-        <Composer
-          place={place}
-          hint=""
-          onSend={() => {
-            followsEndRef.current = true;
-          }}
-        />
+        <Composer place={place} hint="" onSend={() => setLastSent((count) => (count ?? 0) + 1)} />
       )}
     </aside>
   );

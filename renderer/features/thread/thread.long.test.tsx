@@ -1,7 +1,7 @@
 /** Reply counts, and reading and answering in a thread. */
 import { act, cleanup, fireEvent, screen, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { afterEach, expect, onTestFinished, test, vi } from 'vitest';
+import { afterEach, expect, test } from 'vitest';
 import { t } from '../../../shared/i18n/texts.ts';
 import { createFakeBridge, type FakeAnswers, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
@@ -80,8 +80,6 @@ test('a notification opens the thread at an early answer, and marks the thread a
   act(() => fake.emit('notification-clicked', 'm12'));
   const panel = within(await screen.findByRole('complementary', { name: t.thread.title }));
   expect((await panel.findByText('message 12')).closest('[data-sought]')).not.toBeNull();
-  document.querySelector('.thread-list').getBoundingClientRect = () =>
-    new DOMRect(0, 0, 400, 9_000);
   await expect
     .poll(() => asked(fake, 'markThreadRead')[0])
     .toMatchObject({ thread: 'm1', pending: [] });
@@ -139,9 +137,6 @@ test('a covering thread marks its replies as read, up to the first message that 
   const fake = start({ snapshot: snapshot({ conversation, unread }) }, 400);
   const panel = await openThread();
   await panel.findByText('True, I will bring it along.');
-  // The stubbed layout gives only the rows a size.
-  document.querySelector('.thread-list').getBoundingClientRect = () =>
-    new DOMRect(0, 0, 400, 2_000);
   let { rowCount: last } = conversation;
   async function arrive(replyTo?: string): Promise<number> {
     const row = textRow(++last, { author: keyOf(2), writtenAt: Date.now(), replyTo });
@@ -171,24 +166,40 @@ test('a read-only group offers no field, and a blocked member stays folded', asy
   expect(panel.queryByRole('textbox')).toBeNull();
 });
 
-test('a long thread starts with its newest replies', async () => {
-  start({ thread: Array.from({ length: 60 }, (_, at) => textRow(10 + at, { replyTo: 'm1' })) });
+test('a long thread opens at its end, and mounts only the rows near the viewport', async () => {
+  const thread = Array.from({ length: 900 }, (_, at) => textRow(10 + at, { replyTo: 'm1' }));
+  const fake = start({ thread });
   const panel = await openThread();
-  await panel.findByText('message 69');
-  expect(panel.queryByText('message 19')).toBeNull();
-  await userEvent.click(panel.getByText(t.thread.earlier));
+  await panel.findByText('message 909');
+  fireEvent.scroll(document.querySelector('.thread-list'), { target: { scrollTop: 0 } });
   await panel.findByText('message 10');
-  expect(panel.queryByText(t.thread.earlier)).toBeNull();
+  panel.getByText('Who has the key to the boathouse?');
+  expect(panel.getAllByText(/^message \d+$/).length).toBeLessThan(100);
+  expect(Math.max(...asked(fake, 'getThread').map(({ limit }) => limit))).toBeLessThanOrEqual(250);
 });
 
-test('a thread that is paged far back mounts only the replies near the viewport', async () => {
-  start({ thread: Array.from({ length: 150 }, (_, at) => textRow(10 + at, { replyTo: 'm1' })) });
+test('Page Up in a thread’s field scrolls the thread, and not the conversation', async () => {
+  const rows = Array.from({ length: 60 }, (_, at) => textRow(6 + at, { replyTo: 'm1' }));
+  const long = conversationOf(
+    [...rows.slice(1), threadRows()[0]].map((row, at) => ({ ...row, rowIndex: at + 1 })),
+  );
+  start({ snapshot: snapshot({ conversation: long }), thread: rows });
   const panel = await openThread();
-  for (const first of ['message 60', 'message 10']) {
-    await userEvent.click(await panel.findByText(t.thread.earlier));
-    await panel.findByText(first);
-  }
-  expect(panel.getAllByText(/^message \d+$/).length).toBeLessThan(100);
+  await panel.findByText('message 65');
+  const lists = [document.querySelector('.thread-list'), screen.getByRole('log')];
+  const before = lists.map(({ scrollTop }) => scrollTop);
+  await userEvent.type(panel.getByRole('textbox'), '{PageUp}');
+  expect(lists.map(({ scrollTop }, at) => scrollTop < before[at])).toEqual([true, false]);
+});
+
+test('a thread has a divider for each day', async () => {
+  const at = (day: number) => ({ replyTo: 'm1', writtenAt: new Date(2020, 0, day, 12).getTime() });
+  const root = { ...threadRows()[0], writtenAt: at(1).writtenAt };
+  const thread = [textRow(10, at(1)), textRow(11, at(2)), textRow(12, at(2))];
+  start({ snapshot: snapshot({ conversation: conversationOf([root]) }), thread });
+  const panel = await openThread();
+  await panel.findByText('message 12');
+  expect(panel.getAllByRole('separator')).toHaveLength(2);
 });
 
 test('a jump into a thread closes the list of groups, and closing the thread keeps the search', async () => {
@@ -206,14 +217,6 @@ test('a jump into a thread closes the list of groups, and closing the thread kee
   expect(screen.queryByRole('search')).not.toBeNull();
 });
 
-test('an unread thread opens at its end', async () => {
-  start({ app: appView({ groups: [groupCard({ unreadThreads: ['m1'] })] }) });
-  const height = vi.spyOn(HTMLDivElement.prototype, 'scrollHeight', 'get').mockReturnValue(5_000);
-  onTestFinished(() => height.mockRestore());
-  await (await openThread()).findByText('True, I will bring it along.');
-  expect(document.querySelector('.thread-list').scrollTop).toBe(5_000);
-});
-
 test('a search hit says that it is in a thread', async () => {
   const answer = textRow(12, { thread: 'm1', threadRoot: 'm1', staysInThread: true });
   const hits = [answer, textRow(11)].map((row) => ({ row, marks: [] }));
@@ -225,30 +228,13 @@ test('a search hit says that it is in a thread', async () => {
   expect(lines.map((line) => within(line).queryAllByText(t.thread.title).length)).toEqual([1, 0]);
 });
 
-test('a sought answer stays in view when a row grows, until the user scrolls', async () => {
-  const callbacks = new Map<unknown, () => void>();
-  vi.stubGlobal(
-    'ResizeObserver',
-    class {
-      constructor(readonly callback: () => void) {}
-      observe = (target: Element) =>
-        target.closest('.thread') && callbacks.set(this, this.callback);
-      unobserve = () => undefined;
-      disconnect = () => callbacks.delete(this);
-    },
-  );
-  onTestFinished(() => void vi.unstubAllGlobals());
+test('a notification goes to an answer that is far from the loaded end', async () => {
   const place = { thread: 'm1', threadRoot: 'm1', staysInThread: true } as const;
-  const thread = [textRow(11, place), textRow(12, place)];
+  const thread = Array.from({ length: 900 }, (_, at) => textRow(10 + at, place));
   const fake = start({ thread, far: thread }, 400);
   await screen.findByText('Training starts at six today.');
-  act(() => fake.emit('notification-clicked', 'm12'));
-  const slot = (await screen.findByText('message 12')).closest('[data-sought]');
-  const centre = vi.spyOn(slot, 'scrollIntoView');
-  const grow = () => act(() => callbacks.forEach((callback) => callback()));
-  grow();
-  expect(centre).toHaveBeenCalledTimes(1);
-  fireEvent.pointerDown(slot);
-  grow();
-  expect(centre).toHaveBeenCalledTimes(1);
+  act(() => fake.emit('notification-clicked', 'm300'));
+  expect((await screen.findByText('message 300')).closest('[data-sought]')).not.toBeNull();
+  await expect.poll(() => asked(fake, 'markThreadRead')[0]?.seq).toBeGreaterThanOrEqual(300);
+  expect(asked(fake, 'markThreadRead')[0].seq).toBeLessThan(320);
 });

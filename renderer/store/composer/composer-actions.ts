@@ -6,8 +6,8 @@ import type { MessageId } from '../../../shared/model.ts';
 import type { LinkPreview } from '../../../shared/record/link-preview.ts';
 import { joinLines } from '../../../shared/util/join-lines.ts';
 import { editTargetFor, isEditable, lastMessage } from '../conversation/references.ts';
-import { isText, type ShownText } from '../conversation/rows.ts';
-import { repliesIn } from '../conversation/threads.ts';
+import type { ShownText } from '../conversation/rows.ts';
+import { aroundThread, threadConversationOf } from '../conversation/threads.ts';
 import type { Drafts } from './drafts.ts';
 import type { DraftAttachments } from '../files/draft-attachments.ts';
 import type { SendOrder } from '../files/send-order.ts';
@@ -88,15 +88,15 @@ export function createComposerActions(deps: ComposerDeps): ComposerActions {
 
 async function editLast({ drafts, requests, store }: ComposerDeps, place: Place): Promise<void> {
   const { thread } = place;
-  const before = Number.MAX_SAFE_INTEGER;
-  const final =
-    thread && (await requests.getThread({ message: thread, before, limit: LAST_ANSWERS }));
+  const final = thread && (await requests.getThread({ message: thread, limit: LAST_ANSWERS }));
   const { conversation, status } = store.getState();
-  const isOwn = (message: ShownText): boolean => isEditable(status, message);
-  const last =
+  const isOwn = (message: ShownText): boolean =>
+    message.id !== thread && isEditable(status, message);
+  const shown =
     thread && final
-      ? repliesIn(conversation, thread, final).filter(isText).findLast(isOwn)
-      : lastMessage(conversation, isOwn);
+      ? threadConversationOf(thread, final, aroundThread(store.getState()))
+      : conversation;
+  const last = lastMessage(shown, isOwn);
   // The user may have begun to type meanwhile.
   if (last && drafts.at(place).text === '') drafts.setTarget(place, editTargetFor(status, last));
 }

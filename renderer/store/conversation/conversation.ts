@@ -32,6 +32,8 @@ export const VIEWPORT_SLACK = 8;
 export type RowPage = readonly (Row | undefined)[];
 
 export interface ConversationState extends Omit<ConversationRows, 'rows'> {
+  /** The first message, if this is a thread. */
+  readonly thread?: MessageId;
   readonly pages: ReadonlyMap<number, RowPage>;
   /** Latest timestamp in each page, including evicted pages. */
   readonly latestTimeByPage: ReadonlyMap<number, number>;

@@ -1,10 +1,10 @@
 /** Adds pending records to the threads that the view reports. Pure. */
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import { REPLIERS_MAX, type Row } from '../../../shared/view/row.ts';
+import { REPLIERS_MAX, type RowIndex, type ThreadRows } from '../../../shared/view/row.ts';
 import type { FoldedPending } from '../../../shared/view/fold-pending.ts';
 import type { ChatState } from '../chat-state.ts';
-import type { ConversationState } from './conversation.ts';
-import { type ShownMessage, shownPending, withPendingChanges } from './rows.ts';
+import { type ConversationState, EMPTY_CONVERSATION, withRows } from './conversation.ts';
+import { rowAt, type ShownMessage } from './rows.ts';
 
 const authorsCache = new WeakMap<FoldedPending, ReadonlyMap<MessageId, readonly PersonKey[]>>();
 
@@ -47,20 +47,41 @@ export function hasUnreadAnswers({ app }: ChatState, root: MessageId): boolean {
   );
 }
 
-/** A thread's `final` answers with their pending changes, and then its pending answers. */
-export function repliesIn(
-  conversation: ConversationState,
+type AroundThread = Pick<
+  ConversationState,
+  'foldedPending' | 'pendingElsewhere' | 'rowGeneration' | 'seq'
+>;
+
+/** The parts of the conversation with which a thread may change. Scrolling changes none of them. */
+export function aroundThread({ conversation }: ChatState): AroundThread {
+  const { foldedPending, pendingElsewhere, rowGeneration, seq } = conversation;
+  return { foldedPending, pendingElsewhere, rowGeneration, seq };
+}
+
+/** A thread as a conversation of its own: the final rows that were loaded, and below them its pending messages. */
+export function threadConversationOf(
   root: MessageId,
-  final: readonly Row[],
-): readonly ShownMessage[] {
-  const ids = new Set(final.map(({ id }) => id));
-  const pending = conversation.foldedPending.replies.filter(
-    ({ id, threadRoot }) => threadRoot === root && !ids.has(id),
-  );
-  return [
-    ...final
-      .map((row) => withPendingChanges(conversation, row))
-      .filter((row) => row.kind === 'message'),
-    ...pending.map(shownPending),
-  ];
+  { rowCount, rows }: ThreadRows,
+  { foldedPending: all, pendingElsewhere, ...view }: AroundThread,
+): ConversationState {
+  const { changes, replies } = all;
+  const pendingRoot = pendingElsewhere.get(root) ?? all.rows.find(({ id }) => id === root);
+  const final = new Set(rows.map(({ id }) => id));
+  const pending = [
+    ...(pendingRoot === undefined ? [] : [pendingRoot]),
+    ...replies.filter(({ threadRoot }) => threadRoot === root),
+  ].filter(({ id }) => !final.has(id));
+  const foldedPending = { ...EMPTY_CONVERSATION.foldedPending, changes, replies, rows: pending };
+  return withRows({ ...EMPTY_CONVERSATION, ...view, foldedPending, rowCount, thread: root }, rows);
+}
+
+/** The loaded messages that end with the row at `last`, as far back as none is missing. */
+export function loadedMessagesIn(thread: ConversationState, last: RowIndex): ShownMessage[] {
+  const messages: ShownMessage[] = [];
+  for (let rowIndex = last; rowIndex > 0; rowIndex -= 1) {
+    const row = rowAt(thread, rowIndex);
+    if (row.kind !== 'message') break;
+    messages.push(row);
+  }
+  return messages.toReversed();
 }

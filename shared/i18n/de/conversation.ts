@@ -188,7 +188,6 @@ export const conversation = {
     title: 'Thread',
     inTopic: (topic: string) => `Thread in ${topic}`,
     replies: (count) => (count === 1 ? '1 Antwort' : `${count} Antworten`),
-    earlier: 'Frühere Antworten zeigen',
     answer: 'Im Thread antworten',
     close: 'Thread schließen',
     start: 'In einem Thread antworten',

@@ -193,7 +193,6 @@ export const conversation = {
     title: 'Thread',
     inTopic: (topic: string) => `Thread in ${topic}`,
     replies: (count: number) => (count === 1 ? '1 reply' : `${count} replies`),
-    earlier: 'Show earlier replies',
     answer: 'Reply in the thread',
     close: 'Close the thread',
     start: 'Reply in a thread',
