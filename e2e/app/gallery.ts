@@ -87,11 +87,6 @@ export async function loadScene(page: Page, url: string, scene: string): Promise
   else await page.goto(`${url}&scene=${scene}`);
 }
 
-/** Waits for the parts that mount after their screen (`renderer/hooks/use-deferred-mount.ts`). */
-export async function untilMounted(page: Page): Promise<void> {
-  await page.locator('[aria-busy="true"]:empty').first().waitFor({ state: 'detached' });
-}
-
 /** Shows a scene in a narrow window, with the menus and dialogs that it names. */
 export async function showScene(page: Page, address: string, scene: string, language: string) {
   await resize(page, { width: 480, height: 720 });
@@ -102,11 +97,9 @@ export async function showScene(page: Page, address: string, scene: string, lang
     () => (window as { clicks?: Clicks }).clicks ?? {},
   );
   if (menuOf !== undefined) {
-    await untilMounted(page);
     await page.locator(`[data-message="${menuOf}"] .row-head`).click({ button: 'right' });
   }
   for (const name of names) await page.getByText(name, { exact: true }).last().click();
-  await untilMounted(page);
   if (scene.startsWith('dialog-')) await page.locator('dialog[open]').last().waitFor();
   if (menuOf !== undefined || names.length > 0) await page.mouse.move(0, 0);
 }

@@ -2,7 +2,7 @@
 import type { CDPSession, Page } from '@playwright/test';
 import { SCENE_NAMES } from '../../renderer/testing/scenes.ts';
 import type { AppLauncher } from './electron-app.ts';
-import { browseGallery, loadScene, untilMounted } from './gallery.ts';
+import { browseGallery, loadScene } from './gallery.ts';
 
 export const SMALL_PHONE = { width: 360, height: 740 };
 
@@ -70,7 +70,6 @@ export class PhoneScenes {
       }
       await named.filter({ visible: true }).last().click();
     }
-    await untilMounted(page);
     if (scene.startsWith('dialog-')) await page.locator('dialog[open]').waitFor();
     if (scene === 'touch-emoji') await page.getByRole('gridcell').first().waitFor();
     await page.evaluate(() => new Promise(requestAnimationFrame));

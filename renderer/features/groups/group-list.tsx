@@ -16,7 +16,6 @@ import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { nameMatches } from '../../../shared/view/search-text.ts';
 import { useCapabilities } from '../../hooks/use-capabilities.ts';
-import { useDeferredMount } from '../../hooks/use-deferred-mount.ts';
 import { LINES_PER_FRAME, useGrowingCount } from '../../hooks/use-growing-count.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
 import { useModalFocus } from '../../hooks/use-modal-focus.ts';
@@ -74,7 +73,6 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
   const addLabel = useCapabilities().startsGroups ? t.common.newGroup : t.start.invite.title;
   const tooltipWithShortcut = useTooltipWithShortcut();
   const side = useModalFocus(isOverlay);
-  const showsContent = useDeferredMount(true) || !isScreen;
   const { closeOverlay } = sides;
   const choose = useCallback(
     (ref: GroupCard['ref'] | null): void => {
@@ -104,11 +102,7 @@ export function GroupList({ sides }: { readonly sides: Sidebars }) {
         />
       </header>
       <GroupListSearch />
-      {showsContent ? (
-        <ListContent showsTopics={!isOverlay} onChoose={choose} onLeave={closeOverlay} />
-      ) : (
-        <div className="groups-scroller" aria-busy />
-      )}
+      <ListContent showsTopics={!isOverlay} onChoose={choose} onLeave={closeOverlay} />
       <footer className="groups-foot">
         <IconButton
           Icon={Settings}

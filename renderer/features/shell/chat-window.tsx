@@ -5,7 +5,6 @@ import { t } from '../../../shared/i18n/texts.ts';
 import type { GroupPhase } from '../../../shared/ipc/contract.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { must } from '../../../shared/util/assert.ts';
-import { useDeferredMount } from '../../hooks/use-deferred-mount.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
 import type { ChatState } from '../../store/chat-state.ts';
@@ -80,7 +79,6 @@ export function ChatWindow(props: {
   const isSelecting = useChat((state) => state.selection !== null);
   const place = must(useChat(useShallow(shownPlace)), 'a conversation is on screen');
   const isLoaded = useChat(({ destination }) => destination === null) && phase !== null;
-  const showsList = useDeferredMount(isLoaded);
   const isWritable = useChat(isSelectedGroupWritable);
   const { hidesElections, showsProtocol } = useChat((state) => state.app.settings);
   const language = useLanguage();
@@ -105,7 +103,7 @@ export function ChatWindow(props: {
         <TopicBar hasSidebar={!sides.groups.isOverlay && isListed} />
         <NowPlaying />
         <main className="window-main" aria-label={t.conversation.chat}>
-          {showsList && phase !== null ? (
+          {isLoaded ? (
             <PlaceContext value={place}>
               {/* Protocol rows and the language change row heights, so they remount the list. */}
               <MessageList
@@ -115,7 +113,7 @@ export function ChatWindow(props: {
               />
             </PlaceContext>
           ) : (
-            <div className="conversation" aria-busy={isLoaded} />
+            <div className="conversation" />
           )}
           {isSelecting && <SelectionBar />}
           {!isSelecting && <TopicNotice />}
