@@ -2,7 +2,6 @@
 import type { ClipboardEvent } from 'react';
 import { tableSourceOf } from '../../../shared/markup/tables.ts';
 import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
-import { nextTask } from '../../next-task.ts';
 import { insertAtCursor, replaceInputText } from '../../ui/text-area.tsx';
 
 /** Returns false for any other clipboard content, which it leaves to the browser. */
@@ -29,8 +28,6 @@ async function replaceWithTable(
 ): Promise<void> {
   const pasted = field.value;
   const parser = await import('../../text/copied-cells.ts').catch(() => null);
-  // The browser lays out all of the text for each insertion, which for a large sheet is a long task by itself.
-  await nextTask();
   const rows = parser?.copiedCellsIn(cells, html) ?? null;
   // The user may have typed, sent or left while the parser loaded.
   if (rows === null || field.value !== pasted || document.activeElement !== field) return;
