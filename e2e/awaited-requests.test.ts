@@ -5,8 +5,7 @@ import { expect, test } from 'vitest';
 import { namesWith } from '../shared/ipc/requests.ts';
 import { repositoryFiles } from './repository-files.ts';
 
-/** A screen's `openDirectChat` is the place switcher's, which waits for the request, and shows a failure in the composer. */
-const AWAITED = new Set<string>(namesWith('awaited').filter((name) => name !== 'openDirectChat'));
+const AWAITED = new Set<string>(namesWith('awaited'));
 
 /** The names of the functions whose results are the value of this expression. */
 function calledBy(node): readonly string[] {
@@ -40,6 +39,12 @@ test('no screen drops the answer of an awaited request', () => {
   expect(dropped.sort()).toEqual([
     // It is no tap: a closing dialog revokes the file that it has never offered. If that is lost, the settings name the unconfirmed file.
     'finishRecoveryFile in renderer/features/recovery/make-dialog.tsx',
+    // These are the place switcher's action, which waits for the request, and shows a failure in the composer.
+    'openDirectChat in renderer/features/contacts/contact-hits.tsx',
+    'openDirectChat in renderer/features/contacts/start-people.tsx',
+    'openDirectChat in renderer/features/direct/closed-notice.tsx',
+    'openDirectChat in renderer/features/direct/replaced-partner.tsx',
+    'openDirectChat in renderer/features/palette/command-palette.tsx',
     // This is the camera's method of the same name.
     'setPicture in renderer/features/calls/call-panel.tsx',
   ]);

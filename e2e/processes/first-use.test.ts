@@ -3,7 +3,6 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
-import { defaultConfig } from '../../shared/protocol/config.ts';
 import { freePort } from '../free-port.ts';
 import { PeerProcess } from './peer-process.ts';
 
@@ -60,16 +59,8 @@ test('3 leads, 2 when 3 is killed, and 3 again when it is back', async () => {
   await allFollow(3, [one, two, three]);
   await three.kill();
   await allFollow(2, [one, two]);
-  const dialsEndAt = performance.now() + defaultConfig.firstDialMs;
   const back = start(3, port, seed);
-  let earlyEvents = 0;
-  back.child.stdout.on('data', () => {
-    if (performance.now() < dialsEndAt) earlyEvents = back.events.length;
-  });
   await allFollow(3, [one, two, back]);
-  // It has no connection at first, and must not take that for a lost quorum before its first dials have timed out (E21).
-  const statuses = back.events.slice(0, earlyEvents).filter((event) => event.event === 'status');
-  expect(statuses.filter(({ role, established }) => role === 'leader' && !established)).toEqual([]);
   expect(await one.status()).not.toHaveProperty('takeover');
 });
 

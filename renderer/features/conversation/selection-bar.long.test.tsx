@@ -29,7 +29,9 @@ let fake: FakeBridge;
 
 beforeEach(() => {
   fake = createFakeBridge({
-    app: appView({ groups: [groupCard(), groupCard({ ref: 'lab', name: 'Lab' })] }),
+    app: appView({
+      groups: [groupCard(), groupCard({ ref: 'lab', name: 'Lab', shownTopic: 't1' })],
+    }),
     snapshot: snapshot({ conversation: conversationOf(rows) }),
   });
   renderApp(fake);
@@ -108,6 +110,7 @@ test('selected messages are forwarded in order, with attribution', async () => {
   await press('Forward…');
   await userEvent.keyboard('{Enter}');
   await waitFor(() => expect(asked('selectGroup')).toEqual([{ group: 'lab' }]));
+  expect(asked('selectTopic')).toEqual([{ group: 'lab', topic: null }]);
   expect(asked('forwardText')).toEqual([
     { group: 'lab', text: '> Ben Okafor wrote:\n> Who drives?' },
     { group: 'lab', text: 'See https://a.example/x' },
