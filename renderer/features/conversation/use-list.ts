@@ -31,6 +31,8 @@ export interface ListSource {
   /** The first missed message, until the user has read to the end. */
   readonly missed: RowIndex | null;
   readonly request: ScrollRequest | null;
+  /** The row at which the list opens, in place of the position at which it was left. */
+  readonly opensAt?: RowIndex | undefined;
   /** Changes whenever the user sends a message to this place; null before the first. */
   readonly lastSent: string | number | null;
   /** Asks for the final rows of a range. */
@@ -46,7 +48,7 @@ export interface List extends ScrollState, Pick<ListSource, 'request'> {
 }
 
 export function useList(source: ListSource): List {
-  const { conversation, missed, request } = source;
+  const { conversation, missed, opensAt, request } = source;
   const total = totalRowCount(conversation);
   const scroller = useRef<HTMLDivElement>(null);
   const controller = useRef<ListController>(null);
@@ -54,7 +56,11 @@ export function useList(source: ListSource): List {
   const { positions } = useListMemory();
   const group = useChat(({ app }) => app.selected);
   const [place] = useState(`${group} ${conversation.thread ?? conversation.topic}`);
-  const [start] = useState(positions.get(place));
+  const [start] = useState(() =>
+    opensAt === undefined
+      ? positions.get(place)
+      : ({ kind: 'row', rowIndex: opensAt, offsetTop: null } as const),
+  );
   const [state, setState] = useState<ScrollState>({
     atEnd: start === undefined,
     isMoving: false,

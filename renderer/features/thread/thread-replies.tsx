@@ -21,19 +21,28 @@ interface ThreadProps extends Pick<ListSource, 'lastSent'> {
   readonly isCovered: boolean;
 }
 
+const NO_ROWS = <div className="thread-list" />;
+
 export function ThreadReplies(props: ThreadProps) {
   const { conversation, showRange } = useThreadRows(props.root);
-  // The language changes row heights, so it remounts the list.
-  const language = useLanguage();
-  if (conversation === null || totalRowCount(conversation) === 0)
-    return <div className="thread-list" />;
-  return <ThreadList key={language} {...{ ...props, conversation, showRange }} />;
+  if (conversation === null || totalRowCount(conversation) === 0) return NO_ROWS;
+  return <LoadedThread {...{ ...props, conversation, showRange }} />;
 }
 
-function ThreadList(props: ThreadProps & Pick<ListSource, 'conversation' | 'showRange'>) {
-  const { conversation, isCovered, lastSent, root, selfPerson, showRange } = props;
-  const request = useSoughtRow(root, conversation);
-  const list = useList({ conversation, lastSent, missed: null, request, showRange });
+type LoadedProps = ThreadProps & Pick<ListSource, 'conversation' | 'showRange'>;
+
+/** A thread that is opened for an answer waits for that row, because its end would count as read once it is shown. */
+function LoadedThread(props: LoadedProps) {
+  const request = useSoughtRow(props.root, props.conversation);
+  // The language changes row heights, so it remounts the list.
+  const language = useLanguage();
+  return request === undefined ? NO_ROWS : <ThreadList key={language} {...{ ...props, request }} />;
+}
+
+function ThreadList(props: LoadedProps & Pick<ListSource, 'request'>) {
+  const { conversation, isCovered, request, root, selfPerson } = props;
+  const opensAt = request?.kind === 'row' ? request.rowIndex : undefined;
+  const list = useList({ ...props, missed: null, opensAt });
   const lastSeen = list.atEnd ? totalRowCount(conversation) : list.lastSeen;
   useThreadReading(root, conversation, isCovered ? null : lastSeen);
   return (
@@ -45,22 +54,24 @@ function ThreadList(props: ThreadProps & Pick<ListSource, 'conversation' | 'show
   );
 }
 
-/** The request to scroll to the answer of the last jump, once its row is known. */
-function useSoughtRow(root: MessageId, conversation: ConversationState): ScrollRequest | null {
+/** The request to scroll to the answer of the last jump; null without one. Undefined until the row of a first jump is known. */
+function useSoughtRow(root: MessageId, conversation: ConversationState) {
   const { getThread } = useActions();
   const sought = useChat((state) => state.soughtAnswer);
-  const [request, setRequest] = useState<ScrollRequest | null>(null);
+  const [request, setRequest] = useState<ScrollRequest | null | undefined>(sought && undefined);
   const loadedIndexOf = useEffectEvent((id: MessageId) => rowIndexOf(conversation, id));
   useEffect(() => {
     if (sought === null) return undefined;
     let isCurrent = true;
     const jump = (rowIndex: RowIndex | undefined): void => {
-      if (isCurrent && rowIndex !== undefined)
-        setRequest({ kind: 'row', rowIndex, keepsReturnPosition: false });
+      if (isCurrent)
+        setRequest(
+          rowIndex === undefined ? null : { kind: 'row', rowIndex, keepsReturnPosition: false },
+        );
     };
     const loaded = loadedIndexOf(sought.id);
-    if (loaded !== null) jump(loaded);
-    else if (sought.seq !== null)
+    if (loaded !== null || sought.seq === null) jump(loaded ?? undefined);
+    else
       void getThread({ message: root, seq: sought.seq, limit: 1 }).then(({ rows }) =>
         jump(rows[0]?.rowIndex),
       );
@@ -68,5 +79,5 @@ function useSoughtRow(root: MessageId, conversation: ConversationState): ScrollR
       isCurrent = false;
     };
   }, [getThread, root, sought]);
-  return request;
+  return sought && request;
 }
