@@ -440,7 +440,7 @@ export const EMPTY_ANSWERS: ViewAnswers = {
   show: null,
   lists: [],
   find: [],
-  thread: [],
+  thread: { rowCount: 0, rows: [] },
   details: null,
   search: { hits: [], isComplete: false },
 };
