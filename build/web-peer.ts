@@ -12,7 +12,6 @@ import { deferredScreens } from './deferred-screens.ts';
 import { inlineFormulaStyle } from './formula-style.ts';
 import { oldBrowserNotice } from './old-browser-notice.ts';
 import { isWorkerEntry, splitPageAndWorker, workerAsEntry } from './page-and-worker.ts';
-import { withoutUnusedSqlite } from './unused-sqlite.ts';
 
 const root = fileURLToPath(new URL('..', import.meta.url));
 
@@ -235,7 +234,6 @@ export const webPeerConfig: InlineConfig = {
     noiseAtStart(),
     withoutEntities(),
     withoutCatalogues(),
-    withoutUnusedSqlite(),
     inlineFormulaStyle(),
     contentSecurityPolicy(),
     launchFirst(),
