@@ -70,6 +70,19 @@ test('an answer is news only in its thread, and only reading that thread marks i
   expect(await listOf(cleo)).toMatchObject([{ text: '@Cleo too?' }]);
 });
 
+test('an answer goes to the topic in which its thread is now', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  const thread = await say(ada, 'Build 17 has failed', { topic: { name: 'Inbox' } });
+  const answer = await say(ben, 'Why?', { thread, isThreadOnly: true, topic: { name: 'Inbox' } });
+  const { messages, topics } = peerIn(ada, 'Club');
+  valueOf(await topics.moveMessage({ message: thread, topic: { name: 'Bugs' } }));
+  await advance(2_000);
+  const topic = ada.status('Club').topics.find(({ name }) => name === 'Bugs').id;
+  for (const parent of [thread, answer])
+    expect(await messages.threadOf(parent)).toEqual({ thread, topic });
+});
+
 test('a muted topic stays out of the view of all topics and unread, and its mentions are listed', async () => {
   const [ada, ben] = await open('Ada', 'Ben');
   await meet('Club', ada, ben);

@@ -497,6 +497,20 @@ test('an answer stays in its thread, moves with its root, and leaves nothing whe
   expect(hits).toMatchObject([{ row: { id: second.id, topic: FOOD, staysInThread: true } }]);
 });
 
+test('deleting a root moves no answer, live or in a view that has only its tombstone', () => {
+  const [root, moved] = ['root', 'moved'].map((text) => ann.posts(text, { writtenIn: TRIP }));
+  const answers = [root, root, moved].map((to) => ben.answers('lake', to, { writtenIn: TRIP }));
+  const log = [root, moved, ...answers, ann.moves(moved.id, FOOD)];
+  log.push(ann.deletes(root), ann.deletes(moved), ben.deletes(answers[0]));
+  for (const view of [viewOf(log), viewOf(erased(log))]) {
+    expect(view.find([answers[1].id, answers[2].id]).map(({ topic }) => topic)).toEqual([
+      TRIP,
+      FOOD,
+    ]);
+    expect(view.rowsIn(TRIP, 1, 9)).toMatchObject([{ id: root.id, kind: 'erased', replyCount: 1 }]);
+  }
+});
+
 test('a deletion in a long chain of stored replies gives the threads of a rebuilt view', () => {
   const log = [ann.posts('root')];
   for (let i = 0; i < 120; i++) log.push(ann.posts(`reply ${i}`, { replyTo: log[i].id }));

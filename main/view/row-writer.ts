@@ -142,10 +142,10 @@ export class RowWriter {
     );
     if (body !== null) this.#tables.proofs.add(row, entry, body.length - 1);
     const namedBy = row.kind === 'text' && row.writtenIn !== undefined ? entry.id : entry.after;
-    if (staysInThread) topics.addInThread(row);
+    const root = link.root === null ? null : threads.rootOf(id);
+    if (staysInThread) topics.addInThread(row, root);
     else if (row.topic !== undefined && namedBy !== null) topics.add(row, row.topic, namedBy);
     if (row.kind === 'text' && row.mentions) mentions.add(id, row.author, row.mentions);
-    const root = link.root === null ? null : threads.rootOf(id);
     if (root !== null) return [root];
     const leaver = memberLeftIn(row);
     return leaver === null ? NO_ROWS : this.#tables.lists.trackMemberLeft(leaver, row.seq);
@@ -236,11 +236,13 @@ export class RowWriter {
     this.#tables.lists.removeAllOf(id);
     this.#tables.hidden.remove(id);
     this.#tables.proofs.remove(rowIndex);
+    this.#tables.mentions.remove(rowIndex);
+    const wasThreadOnly = this.#tables.threads.isThreadOnly(rowIndex);
+    this.#sql.erase.run(ERASED_ROW, rowIndex);
     // A tombstone names no topic, and a rebuilt view must have the same rows.
     this.#tables.topics.remove(id, author);
-    if (this.#tables.threads.isThreadOnly(rowIndex)) this.#tables.topics.moveIntoThread(rowIndex);
-    this.#tables.mentions.remove(rowIndex);
-    this.#sql.erase.run(ERASED_ROW, rowIndex);
+    if (wasThreadOnly) this.#tables.topics.moveIntoThread(rowIndex);
+    else this.#tables.topics.applyLastMove(rowIndex);
     this.#rethreaded = this.#tables.threads.cutChainAt(id, rowIndex);
     return rowIndex;
   }

@@ -8,7 +8,7 @@ import type { MessageId, TopicId } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { MessageChange } from '../../shared/view/changes.ts';
 import type { RowFilter, RowIndex, Row } from '../../shared/view/row.ts';
-import { idBytes, IN_THREAD, keyBytes } from './stored-row.ts';
+import { ERASED_ROW, idBytes, IN_THREAD, keyBytes } from './stored-row.ts';
 
 /** Rows per block. A million rows make a thousand blocks, so both parts of a lookup are short. */
 const BLOCK = 1_024;
@@ -16,6 +16,9 @@ const BLOCK = 1_024;
 /**
  * Every record that puts a message into a topic or takes it out (the message itself, a topic assignment, a move or a rewording) is stored, because its author can delete it, which restores
  * the previous topic. An admin's move is a control record and can't be deleted, so its `author` is null.
+ *
+ * A tombstone names no topic, so a deleted root that was never moved stands in the topic that its first answer names. Each such answer is stored as
+ * a move of its root, with a negated seq.
  */
 export const TOPICS_LAYOUT = `
 CREATE INDEX rows_in ON rows (topic, place) WHERE topic IS NOT NULL;
@@ -45,15 +48,18 @@ export class TopicsTable {
     this.#sql.count.run(topic, blockOf(rowIndex), 1);
   }
 
-  /** Registers a new row that stays in its thread. */
-  addInThread({ rowIndex }: Row): void {
+  /** Registers a new row that stays in the thread of the row `root`. */
+  addInThread({ author, id, rowIndex, seq, topic }: Row, root: RowIndex | null): void {
     this.#sql.count.run(IN_THREAD, blockOf(rowIndex), 1);
+    if (root === null || topic === undefined) return;
+    this.#sql.addMove.run(root, -seq, idBytes(id), keyBytes(author), topic);
+    this.applyLastMove(root);
   }
 
   /** Takes a row out of the conversation for good. */
   moveIntoThread(rowIndex: RowIndex): void {
     this.#sql.removeMoves.run(rowIndex);
-    this.#applyLastMove(rowIndex, IN_THREAD);
+    this.applyLastMove(rowIndex, IN_THREAD);
   }
 
   /** Puts a row into the topic that a change has set. */
@@ -65,18 +71,18 @@ export class TopicsTable {
   ): void {
     const author = change.kind === 'move' && change.asAdmin ? null : keyBytes(change.author);
     this.#sql.addMove.run(row.rowIndex, seq, idBytes(id), author, topic);
-    this.#applyLastMove(row.rowIndex);
+    this.applyLastMove(row.rowIndex);
   }
 
   /** Deletes a topic assignment or a move. Returns the index of its row; null unless `author` made it. */
   remove(id: Uint8Array, author: Uint8Array): RowIndex | null {
     const rowIndex = this.#sql.removeMove.get(id, author) as RowIndex | undefined;
-    if (rowIndex !== undefined) this.#applyLastMove(rowIndex);
+    if (rowIndex !== undefined) this.applyLastMove(rowIndex);
     return rowIndex ?? null;
   }
 
   /** Sets a row's topic to that of its last move, or else to `otherwise`. */
-  #applyLastMove(rowIndex: RowIndex, otherwise: TopicId | null = null): void {
+  applyLastMove(rowIndex: RowIndex, otherwise: TopicId | null = null): void {
     const [before, last] = this.#sql.topics.get(rowIndex) as [TopicId | null, TopicId | null];
     const now = last ?? otherwise;
     if (before === now) return;
@@ -155,12 +161,13 @@ function prepare(db: SqlDatabase) {
     removeMove: db.prepare('DELETE FROM moves WHERE id = ? AND author = ? RETURNING place').pluck(),
     topics: db
       .prepare(
-        `SELECT topic, (SELECT topic FROM moves WHERE place = rows.place ORDER BY seq DESC LIMIT 1)
+        `SELECT topic, (
+           SELECT topic FROM moves WHERE place = rows.place AND (seq > 0 OR rows.kind = ${ERASED_ROW}) ORDER BY seq DESC LIMIT 1)
          FROM rows WHERE place = ?`,
       )
       .raw(),
     setTopic: db.prepare(
-      'UPDATE rows SET topic = ?, moved_at = (SELECT max(seq) FROM moves WHERE place = rows.place) WHERE place = ?',
+      'UPDATE rows SET topic = ?, moved_at = (SELECT max(seq) FROM moves WHERE place = rows.place AND seq > 0) WHERE place = ?',
     ),
     count: db.prepare(
       `INSERT INTO blocks (topic, block, size) VALUES (?, ?, ?)

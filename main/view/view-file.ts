@@ -18,7 +18,7 @@ import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
 export const VIEW_FILE = 'view.db';
 
 /** Version of the schema and of the fold. A view with another version is rebuilt, and keeps only its times (carried-times.ts). */
-const VERSION = 28;
+const VERSION = 29;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;

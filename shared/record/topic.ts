@@ -1,6 +1,6 @@
 /**
- * A message names its topic in its own record, so deleting it takes it out of the topic. In stored logs a separate record before it,
- * a *topic assignment*, names the topic.
+ * A message names its topic in its own record, so deleting it takes it out of the topic, unless answers in its thread name that topic too.
+ * In stored logs a separate record before it, a *topic assignment*, names the topic.
  */
 import {
   type DeviceOrPersonKey,

@@ -32,6 +32,17 @@ test('a typing indicator expires if its stop frame is lost', () => {
   expect(presence.view.typing).toEqual([]);
 });
 
+test('a known read mark never falls, whatever a later receipt lacks', () => {
+  const presence = trackerOf({});
+  const [one, two] = ['ffff000000000001', 'ffff000000000002'];
+  presence.receive('ben', { kind: 'read-receipt', seq: 6, topics: { [one]: 7, [two]: 9 } });
+  presence.receive('ben', { kind: 'read-receipt', seq: 5, topics: { [two]: 8 } });
+  expect(presence.view).toMatchObject({
+    readReceipts: { ben: 6 },
+    readIn: { ben: { [one]: 7, [two]: 9 } },
+  });
+});
+
 test('the last-seen state of offline members is persisted', () => {
   const stored = {};
   const start = () => trackerOf({ stored });

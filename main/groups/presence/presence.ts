@@ -18,8 +18,10 @@ import { type EphemeralFrame, type TraceFrame } from '../../../shared/protocol/e
 import { lastReadOf, type PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
+import { isThreadMarkKey } from '../../../shared/thread-marks.ts';
 import type { TimestampedMessage } from '../../../shared/view/written-at.ts';
 import { wallNow } from '../../util/clock.ts';
+import { highest } from '../reading/read-state.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { LastKnownMember } from '../settings/settings-schema.ts';
 
@@ -90,7 +92,18 @@ export class PresenceTracker {
 
   receive(device: PeerKey, frame: PresenceFrame): void {
     if (frame.kind === 'read-receipt') {
-      this.#update(device, { readTo: frame.seq, readIn: frame.topics });
+      // An empty receipt says that the member has switched receipts off.
+      const isEmpty = frame.seq === 0 && frame.topics === undefined;
+      const known = isEmpty ? undefined : this.#lastKnownByDevice.get(device);
+      const { readIn = {}, readTo } = known ?? NEVER_SEEN;
+      // The receipt's seq speaks for each topic that it leaves out.
+      const kept = Object.entries(readIn).flatMap(([key, seq]) =>
+        isThreadMarkKey(key) || seq > frame.seq ? [[key, seq] as const] : [],
+      );
+      this.#update(device, {
+        readTo: Math.max(readTo, frame.seq),
+        readIn: highest(Object.fromEntries(kept), frame.topics),
+      });
       this.#trackPendingReads(device, frame.pending ?? []);
       this.#persist();
       this.#onViewChanged();

@@ -52,6 +52,7 @@ import {
 import {
   isAmendment,
   isControlRecord,
+  isErased,
   RECORD_OVERHEAD_MAX,
   recordTypeOf,
 } from '../../../shared/record/record.ts';
@@ -140,17 +141,22 @@ export class MessageCommands {
 
   /**
    * Where an answer to a message belongs: into that message's thread, or else into a new one that begins with it. `topic` is the one in which
-   * the message was written. A message that this peer lacks, or that is a reply without a root, leaves the thread to the view (main/view/threads-index.ts).
+   * the thread stands now. A message that this peer lacks, or that is a reply without a root, leaves the thread to the view (main/view/threads-index.ts).
    */
   async threadOf(
     parent: MessageId,
   ): Promise<{ readonly thread?: MessageId; readonly topic?: TopicId }> {
-    const found = await this.#deps.history.find(parent);
+    const { history, topics } = this.#deps;
+    const found = await history.find(parent);
     const payload = found && payloadOf(found.body);
     if (payload?.kind !== 'text') return {};
     const { replyTo, thread, writtenIn } = payload;
     const root = thread ?? (replyTo === undefined ? parent : undefined);
-    return { ...(root && { thread: root }), ...(writtenIn && { topic: writtenIn }) };
+    const place = await topics.placeOfFinal(root ?? parent);
+    const first = root === undefined || root === parent ? found : await history.find(root);
+    const isDeleted = first !== null && isErased(first.body);
+    const topic = place?.topic ?? (place === null || isDeleted ? writtenIn : undefined);
+    return { ...(root && { thread: root }), ...(topic && { topic }) };
   }
 
   /** Like {@link sendText}, for a stream of texts, where a promise for each would cost throughput. */

@@ -184,14 +184,14 @@ export class TopicCommands {
   async errorInTopicOf(message: MessageId, writing: Writing): Promise<Rejected | null> {
     const errorIn = (topic: TopicView | undefined) => this.#writingError(topic, writing);
     if (!this.#deps.directories.topics.all.some(errorIn)) return null;
-    return errorIn(this.#find((await this.#topicOfFinal(message)) ?? ''));
+    return errorIn(this.#find((await this.placeOfFinal(message))?.topic ?? ''));
   }
 
-  /** Undefined for a message that is not final: the order will decide. */
-  async #topicOfFinal(message: MessageId): Promise<TopicId | undefined> {
+  /** Where a message stands now. Null for one that is not final: the order will decide. */
+  async placeOfFinal(message: MessageId): Promise<Pick<Row, 'topic'> | null> {
     const entry = await this.#finalEntryOf(message);
-    if (entry === undefined) return undefined;
-    const place = await this.#deps.changeIndex.foldAll(entry, {
+    if (entry === undefined) return null;
+    return this.#deps.changeIndex.foldAll(entry, {
       name: 'topic',
       types: MOVES_AND_REWORDINGS,
       pendingTypes: MOVES,
@@ -199,7 +199,6 @@ export class TopicCommands {
       apply: (before, changes) =>
         before && { author: before.author, ...topicAfter(before, changes) },
     });
-    return place?.topic;
   }
 
   /** The message's author, and its topic before any change. Null for a record without a row. */
