@@ -18,7 +18,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
       'webrtc/',
     ],
     ['model.ts'],
-    ['protocol-number.ts', 'thread-marks.ts'],
+    ['protocol-number.ts', 'read-marks.ts'],
     ['features.ts'],
     ['protocol/', 'status/', 'mute.ts', 'short-key.ts'],
     ['invites/', 'markup/', 'trace/', 'persons.ts', 'quorum-view.ts'],

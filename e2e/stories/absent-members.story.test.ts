@@ -13,7 +13,7 @@ import * as selectors from '../../renderer/store/selectors.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
 
 const { finalAt, linkOf, SILENT, until, valueOf } = peers;
-const { askingForker, authorName, offeredTakeover, readMarkOf } = selectors;
+const { askingForker, authorName, offeredTakeover, readMarksBy } = selectors;
 const GROUP = 'Lake weekend';
 
 const openApps = (...names: string[]) => Promise.all(names.map((name) => TestApp.open(name)));
@@ -222,7 +222,7 @@ test('three people who are never online together hold a conversation, and the wr
     await until(async () => {
       const screen = await screenOf(ada);
       for (const { key } of screen.status.members.filter(({ name }) => name !== 'Ada'))
-        expect(readMarkOf(screen, key)).toBeGreaterThanOrEqual(seq);
+        expect(readMarksBy(screen, key)[0].readTo).toBeGreaterThanOrEqual(seq);
     });
   });
 });

@@ -4,6 +4,7 @@ import { valueOf } from '../../main/peer/testing/peers.ts';
 import { meet, peerIn } from '../../main/user/direct/testing/chats.ts';
 import { open } from '../../main/user/people/testing/people.ts';
 import { readersOf } from '../../renderer/store/conversation/holders.ts';
+import { NO_TOPIC } from '../../shared/read-marks.ts';
 import { UNREAD_MAX } from '../../shared/view/row.ts';
 import { advance } from '../host/clock.ts';
 
@@ -132,7 +133,10 @@ test('nothing in a muted topic counts as read before it is opened, with many of 
   expect(await readers()).not.toContain(1);
   await group.readTracker.state.muteTopic({ topic: topics[0], isMuted: false });
   await say(ada, 'Tea?');
-  await read(ben);
+  const seq = group.lastStatus.commit;
+  group.readTracker.state.markRead({ seq, shown: { [NO_TOPIC]: seq } });
+  await advance(2_000);
+  expect([group.card().unread, group.topicUnread.unread[topics[0]]]).toEqual([1, 1]);
   expect(await readers()).not.toContain(1);
   await read(ben, topics[0]);
   expect((await readers()).slice(0, 2)).toEqual([1, 0]);

@@ -1,7 +1,7 @@
 /** Lists, topics and threads in a view. The result at each seq does not depend on how the view was built. */
 import type { MessageId, TopicId } from '../../shared/model.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
-import { ALL_THREADS, threadMarkKey } from '../../shared/thread-marks.ts';
+import { FLOOR, markOf, threadPlace, UNCOUNTED_ANSWERS } from '../../shared/read-marks.ts';
 import { erase } from '../../shared/record/erasure.ts';
 import { encodeValue } from '../../shared/record/record-types.ts';
 import * as types from '../../shared/record/record-types.ts';
@@ -570,7 +570,7 @@ test('whatever answers name, each is seen, and a live view and its feed equal a 
       const afresh = viewOf(erased(log));
       const rows = live.rows(1, 99);
       // Only a live view knows of a move that was deleted, or that changed nothing.
-      const placed = (all: readonly Row[]) => all.map((row) => ({ ...row, isMoved: undefined }));
+      const placed = (all: readonly Row[]) => all.map((row) => ({ ...row, movedAt: undefined }));
       expect(placed(afresh.rows(1, 99))).toEqual(placed(rows));
       filters.forEach((filter, i) => {
         const wanted = rows
@@ -606,7 +606,7 @@ test('the view of all topics numbers its rows across blocks that it leaves out',
   expect(textsOf(view.rowsIn(filter, 951, 9))).toEqual(['951 m3199']);
 });
 
-test('an answer is unread for those who wrote or are named in its thread, until its own mark', () => {
+test('an answer counts for those who have written or been named in its thread, and holds the floor down for all', () => {
   const root = ann.posts('root');
   const mentionOf = (who: string | null) => ({ mentions: [{ name: 'x', who }] });
   const view = viewOf([
@@ -617,18 +617,19 @@ test('an answer is unread for those who wrote or are named in its thread, until 
     ann.answers('last', root),
   ]);
   const unreadOf = ({ key }: Author, readIn = {}) => {
-    const query = { after: 99, selfPerson: key, except: [], readIn, threads: [] };
+    const query = { after: 0, readTo: 6, selfPerson: key, except: [], readIn, threads: [] };
     expect(view.news.unread({ ...query, after: 2 }).count).toBe(0);
-    const { rows, threadsReadTo } = view.news.unreadAside(query);
-    return [rows.map(({ seq }) => seq), threadsReadTo];
+    const { rows } = view.news.unreadAside(query);
+    return [rows.map(({ seq }) => seq), markOf(view.news.settledMarks(query).marks, FLOOR)];
   };
   expect([ann, ben, cleo, stranger].map((reader) => unreadOf(reader))).toEqual([
     [[3, 4, 5], 2],
     [[6], 5],
-    [[3, 4, 5, 6], 2],
-    [[5], 4],
+    [[4, 5, 6], 2],
+    [[5], 2],
   ]);
-  expect(unreadOf(cleo, { [threadMarkKey(root.id)]: 5 })).toEqual([[6], 5]);
-  expect(unreadOf(cleo, { [ALL_THREADS]: 6 })).toEqual([[], 6]);
+  expect(unreadOf(cleo, { [threadPlace(root.id)]: 5 })).toEqual([[6], 5]);
+  expect(unreadOf(cleo, { [FLOOR]: 6 })).toEqual([[], 6]);
+  expect(unreadOf(cleo, { [UNCOUNTED_ANSWERS]: 5 })).toEqual([[6], 2]);
   expect(textsOf(view.news.mentionsOf(cleo.key, 9))).toEqual(['5 @x all', '4 @x']);
 });

@@ -38,9 +38,9 @@ export class MentionsTable {
     return this.#sql.newest.all({ person: keyBytes(person), before, limit }) as RowIndex[];
   }
 
-  /** Whether a thread's root or an answer mentions a person by name. */
-  isNamedIn(root: Uint8Array, person: PersonKey): boolean {
-    return this.#sql.isNamed.get(root, keyBytes(person)) !== undefined;
+  /** The first row of a thread, root or answer, that mentions a person by name; infinite if there is none. */
+  firstNamedIn(root: Uint8Array, person: PersonKey): RowIndex {
+    return (this.#sql.firstNamed.get(root, keyBytes(person)) as RowIndex | null) ?? Infinity;
   }
 }
 
@@ -58,6 +58,8 @@ function prepare(db: SqlDatabase) {
     newest: db
       .prepare(`${newestOf('@person')} UNION ${newestOf("x''")} ORDER BY place DESC LIMIT @limit`)
       .pluck(),
-    isNamed: db.prepare('SELECT 1 FROM mentions WHERE thread = ? AND person = ? LIMIT 1'),
+    firstNamed: db
+      .prepare('SELECT min(place) FROM mentions WHERE thread = ? AND person = ?')
+      .pluck(),
   };
 }

@@ -2,13 +2,24 @@
 import { isMentioned } from '../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
 import { isImportant } from '../../shared/notifications.ts';
-import { ALL_THREADS, threadMarkKey } from '../../shared/thread-marks.ts';
+import {
+  FLOOR,
+  isRead,
+  marksIn,
+  mergedMarks,
+  NO_TOPIC,
+  type PlaceKey,
+  placeKeyOf,
+  threadPlace,
+  UNCOUNTED_ANSWERS,
+} from '../../shared/read-marks.ts';
 import type { Unread } from '../../shared/view/query-results.ts';
 import { type Row, type RowFilter, type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
+import type { PlaceUnreadCounts } from './place-unread.ts';
 import type { Tables } from './row-writer.ts';
 import { idBytes } from './stored-row.ts';
-import type { UnreadColumns, UnreadRows } from './unread.ts';
-import type { UnreadAside, UnreadQuery, UnreadRowList } from './view-messages.ts';
+import { readToIn, type UnreadColumns, type UnreadRows } from './unread.ts';
+import type { SettledMarks, UnreadAside, UnreadQuery, UnreadRowList } from './view-messages.ts';
 
 /** Unread messages that are listed although they are not important. The rest is only counted, since reading a row verifies its signature. */
 const UNREAD_ROWS_LISTED = 20;
@@ -16,6 +27,7 @@ const UNREAD_ROWS_LISTED = 20;
 /** See `ViewDatabase`. */
 interface RowReader {
   readonly rowCount: RowIndex;
+  readonly seq: Seq;
   countIn(filter: RowFilter, before: RowIndex): number;
   find(ids: readonly MessageId[]): Row[];
   rowIndexOf(seq: Seq): RowIndex;
@@ -27,21 +39,67 @@ export class NewsQueries {
   readonly #view: RowReader;
   readonly #tables: Tables;
   readonly #unread: UnreadRows;
+  readonly #counts: PlaceUnreadCounts;
 
-  constructor(view: RowReader, tables: Tables, unread: UnreadRows) {
+  constructor(view: RowReader, tables: Tables, unread: UnreadRows, counts: PlaceUnreadCounts) {
     this.#view = view;
     this.#tables = tables;
     this.#unread = unread;
+    this.#counts = counts;
   }
 
   /** Unread messages by others, in a topic or in the view of all topics. `first` is a position there. */
   unread(request: UnreadQuery): Unread {
     const { muted = [], topic } = request;
-    const found = this.#unread.find(request);
+    const found = this.#find(request, 'first');
     const [rowIndex] = found[0] ?? [];
     const first =
       rowIndex === undefined ? null : this.#view.countIn(topic ?? { muted }, rowIndex) + 1;
     return { count: found.length, first, mentions: this.#importantAmong(found, request).length };
+  }
+
+  #find(request: UnreadQuery, end: 'first' | 'last'): readonly UnreadColumns[] {
+    if (request.topic !== undefined)
+      return this.#unread.finderFor(request, UNREAD_MAX, end)(request.topic);
+    const oldest = oldestOf(this.#counts.of(request), request.muted);
+    return oldest === Infinity ? [] : this.#unread.inAllTopics(request, oldest, end);
+  }
+
+  /** Raises the marks over what is read anyway, though never beyond what the user has seen. Null while the view lacks some of that. */
+  settledMarks(request: UnreadQuery): SettledMarks | null {
+    const { except, readIn = {}, readTo = 0, sentElsewhere } = request;
+    const readEarly = this.#view.find(except);
+    const seen = Math.max(readTo, ...Object.values(readIn), ...readEarly.map(({ seq }) => seq));
+    // What a text from another device implies must become no mark, which would reach that device too.
+    if (seen > this.#view.seq || (sentElsewhere?.seq ?? 0) > readTo) return null;
+    const unread = this.#counts.of(request);
+    const oldestAnswer = this.#unread.oldestInThreads(request);
+    const oldestIn = (place: PlaceKey): Seq => unread.get(place)?.oldest ?? Infinity;
+    const raised: Record<PlaceKey, Seq> = {
+      [FLOOR]: Math.min(seen, oldestOf(unread) - 1, oldestAnswer - 1),
+      [NO_TOPIC]: Math.min(seen, oldestIn(NO_TOPIC) - 1),
+    };
+    for (const row of readEarly) {
+      const place = placeKeyOf(row);
+      const isNext = row.staysInThread
+        ? this.#isNextInThread(row, request)
+        : row.seq < oldestIn(place);
+      if (isNext) raised[place] = Math.max(raised[place] ?? 0, row.seq);
+    }
+    const marks = mergedMarks({ readIn, readTo }, marksIn(raised));
+    return {
+      marks,
+      covered: readEarly.flatMap((row) => (isRead(marks, row) ? row.id : [])),
+      allTopicsReadTo: oldestOf(unread, request.muted) - 1,
+    };
+  }
+
+  /** Whether no earlier answer in the row's thread is unread. */
+  #isNextInThread({ rowIndex, threadRoot }: Row, request: UnreadQuery): boolean {
+    if (threadRoot === undefined) return false;
+    const next = this.#view.rowIndexOf(readToIn(request, threadPlace(threadRoot)) + 1);
+    const unread = this.#unread.inThreads(request, [[threadRoot, next]]);
+    return unread.length < UNREAD_MAX && unread.every((other) => other > rowIndex);
   }
 
   #importantAmong(found: readonly UnreadColumns[], reader: UnreadQuery): readonly Row[] {
@@ -51,38 +109,39 @@ export class NewsQueries {
     return this.#view.rowsAt(rowIndexes).filter((row) => this.#isMention(row, reader));
   }
 
-  /** A person follows the threads in which they have written or are mentioned by name. */
+  /** A person follows a thread from the row on that they have written, or that mentions them by name. */
   unreadAside(request: UnreadQuery & { readonly threads: readonly MessageId[] }): UnreadAside {
-    const { muted = [], readIn = {}, selfPerson } = request;
+    const { muted = [], selfPerson } = request;
     const { mentions, threads } = this.#tables;
-    const isFollowed = (root: MessageId): boolean =>
-      threads.hasWrittenIn(idBytes(root), selfPerson) ||
-      mentions.isNamedIn(idBytes(root), selfPerson);
-    const allReadTo = readIn[ALL_THREADS] ?? 0;
-    const from = this.#view.rowIndexOf(allReadTo + 1);
-    const marked = threads
-      .activeFrom(from)
-      .filter(isFollowed)
-      .map((root) => [root, Math.max(allReadTo, readIn[threadMarkKey(root)] ?? 0)] as const);
+    const followedFrom = (root: MessageId): RowIndex =>
+      Math.min(
+        threads.firstWrittenIn(idBytes(root), selfPerson),
+        mentions.firstNamedIn(idBytes(root), selfPerson),
+      );
+    const rowAbove = (place: PlaceKey): RowIndex =>
+      this.#view.rowIndexOf(readToIn(request, place) + 1);
+    const from = rowAbove(UNCOUNTED_ANSWERS);
+    const marked = threads.activeFrom(from).flatMap((root) => {
+      const first = followedFrom(root);
+      if (first === Infinity) return [];
+      return [[root, Math.max(from, first, rowAbove(threadPlace(root)))] as const];
+    });
     const unread = this.#unread.inThreads(request, marked);
     const toEverybody = this.#unread
       .toEverybodyInThreads(request, from)
       .flatMap((rowIndex) => (unread.includes(rowIndex) ? [] : this.#view.rows(rowIndex, 1)))
-      .filter(({ seq, threadRoot = '' }) => seq > (readIn[threadMarkKey(threadRoot)] ?? 0))
-      .filter((row) => row.kind === 'text' && isMentioned(row, selfPerson));
+      .filter(
+        (row) => !isRead(request, row) && row.kind === 'text' && isMentioned(row, selfPerson),
+      );
     const answers = [...this.#view.rowsAt(unread.slice(-UNREAD_MAX)), ...toEverybody];
     const findInTopic = this.#unread.finderFor(request, UNREAD_MAX, 'last');
     const inMuted = muted.flatMap((topic) => {
-      const found = new Map([
-        ...findInTopic(topic),
-        ...this.#unread.mentionsInMuted(request, topic),
-      ]);
-      return this.#importantAmong([...found], request);
+      const found = [...findInTopic(topic), ...this.#unread.mentionsInMuted(request, topic)];
+      return this.#importantAmong(found, request);
     });
     return {
       rows: [...answers, ...inMuted].filter((row) => row.kind === 'text'),
-      followed: request.threads.filter(isFollowed),
-      threadsReadTo: Math.min(threads.lastSeq, ...answers.map(({ seq }) => seq - 1)),
+      followed: request.threads.filter((root) => followedFrom(root) < Infinity),
     };
   }
 
@@ -101,7 +160,7 @@ export class NewsQueries {
   unreadRows(request: UnreadQuery): UnreadRowList {
     const rows: Row[] = [];
     let [others, unlisted] = [0, 0];
-    for (const [rowIndex, mayMentionOrReply] of this.#unread.find(request, UNREAD_MAX, 'last')) {
+    for (const [rowIndex, mayMentionOrReply] of this.#find(request, 'last')) {
       const hasRoom = others < UNREAD_ROWS_LISTED;
       const [row] = hasRoom || mayMentionOrReply === 1 ? this.#view.rows(rowIndex, 1) : [];
       if (row !== undefined && this.#isMention(row, request)) rows.push(row);
@@ -118,7 +177,10 @@ export class NewsQueries {
   }
 
   /** The messages that did not mention the user when they read them, and do now. */
-  #mentionedByEdit({ after, except, readIn = {}, selfPerson }: UnreadQuery): readonly Row[] {
+  #mentionedByEdit(request: UnreadQuery): readonly Row[] {
+    const { except, selfPerson } = request;
+    // An edit has no row to be seen, so it belongs to the group's own place as well as to that of its message.
+    const after = readToIn(request, NO_TOPIC);
     const ids = this.#tables.changes
       .editsAfter(after, UNREAD_MAX)
       .filter((edit) => isMentioned(edit, selfPerson) && !except.includes(edit.id))
@@ -127,7 +189,7 @@ export class NewsQueries {
       if (row.kind !== 'text' || row.author === selfPerson) return false;
       const read = this.#tables.changes.versionAt(
         row.id,
-        Math.max(after, readIn[row.topic ?? ''] ?? 0),
+        Math.max(after, readToIn(request, placeKeyOf(row))),
       );
       const wasMentioned =
         (read?.kind === 'text' || read?.kind === 'edit') && isMentioned(read, selfPerson);
@@ -140,4 +202,14 @@ export class NewsQueries {
     const [parent] = row.replyTo === undefined ? [] : this.#view.find([row.replyTo]);
     return isImportant(row, reader, parent?.author);
   }
+}
+
+/** The seq of the oldest unread message in these places, apart from the `muted` ones; infinite if there is none. */
+function oldestOf(
+  unread: ReturnType<PlaceUnreadCounts['of']>,
+  muted: readonly PlaceKey[] = [],
+): Seq {
+  return Math.min(
+    ...[...unread].flatMap(([place, { oldest }]) => (muted.includes(place) ? [] : oldest)),
+  );
 }

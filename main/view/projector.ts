@@ -5,6 +5,7 @@
  */
 import { runtime } from '#platform/runtime';
 import type { PeerError, Seq, TopicId } from '../../shared/model.ts';
+import { NO_TOPIC } from '../../shared/read-marks.ts';
 import { rangesWithout } from '../../shared/util/seq-ranges.ts';
 import { AssertionError, assertNever } from '../../shared/util/assert.ts';
 import { patchBetween } from '../../shared/util/patch.ts';
@@ -17,6 +18,7 @@ import { isDeepEqual } from '../util/deep-equal.ts';
 import { unpackEntries } from '../peer/storage/write-codec.ts';
 import { PendingDeletions } from './pending-deletions.ts';
 import { RowFeed } from './row-feed.ts';
+import { readToIn } from './unread.ts';
 import { ViewDatabase } from './view-database.ts';
 import { removeView } from './view-file.ts';
 import type {
@@ -315,11 +317,11 @@ export class Projector {
         return view === this.#inMemory ? this.#unreadSince(query, view) : view.news.unread(query);
       case 'unread-rows':
         return view.news.unreadRows(query);
-      case 'unread-aside': {
-        const aside = view.news.unreadAside(query);
-        // The view in memory lacks the older answers, so it can't tell that they are read.
-        return view === this.#onDisk ? aside : { ...aside, threadsReadTo: 0 };
-      }
+      case 'unread-aside':
+        return view.news.unreadAside(query);
+      case 'settled-marks':
+        // The view in memory lacks the older messages, so it can't tell that they are read.
+        return view === this.#onDisk ? view.news.settledMarks(query) : null;
       case 'mentions':
         return view.news.mentionsOf(this.#source.selfPerson, query.limit);
       case 'unread-in': {
@@ -366,9 +368,10 @@ export class Projector {
    */
   #unreadSince(query: UnreadQuery, inMemory: ViewDatabase): Unread {
     const unread = inMemory.news.unread(query);
-    const sampleSize = Math.min(IN_MEMORY_ENTRIES, inMemory.seq - query.after);
+    const sinceMark = inMemory.seq - readToIn(query, query.topic ?? NO_TOPIC);
+    const sampleSize = Math.min(IN_MEMORY_ENTRIES, sinceMark);
     const share = sampleSize > 0 ? unread.count / sampleSize : 0;
-    const count = Math.round(share * (inMemory.seq - query.after));
+    const count = Math.round(share * sinceMark);
     return { ...unread, count: Math.min(UNREAD_MAX, Math.max(unread.count, count)) };
   }
 
@@ -433,7 +436,8 @@ export const EMPTY_ANSWERS: ViewAnswers = {
   'search-archives': [],
   unread: { count: 0, first: null, mentions: 0 },
   'unread-rows': { rows: [], parents: new Map(), unlisted: 0 },
-  'unread-aside': { rows: [], followed: [], threadsReadTo: 0 },
+  'unread-aside': { rows: [], followed: [] },
+  'settled-marks': null,
   mentions: [],
   'unread-in': {},
   'newest-by-author': {},

@@ -200,7 +200,7 @@ export function rowOf(stored: StoredRow): Row {
     protocolEventsBefore: null,
     ...(more !== null && fieldsIn(more)),
     ...(topic !== null && { topic }),
-    ...(topic !== null && movedAt !== null && { isMoved: true }),
+    ...(movedAt !== null && kind !== ERASED_ROW && { movedAt }),
     ...(root !== null && { threadRoot: idOf(root) }),
     ...(staysInThread === 1 && { staysInThread: true }),
     kind: KINDS[kind],

@@ -5,7 +5,7 @@
  * A tombstone keeps only its type, so every rule here gives the same rows whether a message is erased before or after it is folded.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
+import type { MessageId, PersonKey } from '../../shared/model.ts';
 import { readKey } from '../../shared/protocol/wire/key.ts';
 import { THREAD_FILE, THREAD_TEXT } from '../../shared/record/record-types.ts';
 import { REPLIERS_MAX, type Row, type RowIndex } from '../../shared/view/row.ts';
@@ -128,14 +128,10 @@ export class ThreadsIndex {
     return (this.#sql.active.all(rowIndex) as Uint8Array[]).map(idOf);
   }
 
-  /** The seq of the newest answer that stays in its thread; 0 if there is none. */
-  get lastSeq(): Seq {
-    return (this.#sql.lastSeq.get() as Seq | undefined) ?? 0;
-  }
-
-  /** Whether a person has written the root or an answer. */
-  hasWrittenIn(root: Uint8Array, person: PersonKey): boolean {
-    return this.#sql.hasWritten.get({ root, person: keyBytes(person) }) === 1;
+  /** The first row of a thread, root or answer, that a person has written; infinite if there is none. */
+  firstWrittenIn(root: Uint8Array, person: PersonKey): RowIndex {
+    const first = this.#sql.firstWritten.get({ root, person: keyBytes(person) });
+    return (first as RowIndex | null) ?? Infinity;
   }
 }
 
@@ -175,10 +171,9 @@ function prepare(db: SqlDatabase) {
     active: value(
       `SELECT DISTINCT thread FROM ${threadOnlyRows} AND place >= ? AND thread IS NOT NULL`,
     ),
-    lastSeq: value(`SELECT seq FROM ${threadOnlyRows} ORDER BY place DESC LIMIT 1`),
-    hasWritten: value(
-      `SELECT EXISTS (SELECT 1 FROM rows WHERE id = @root AND ${isBy('@person')})
-           OR EXISTS (SELECT 1 FROM rows WHERE thread = @root AND ${isBy('@person')})`,
+    firstWritten: value(
+      `SELECT coalesce((SELECT place FROM rows WHERE id = @root AND ${isBy('@person')}),
+                       (SELECT min(place) FROM rows WHERE thread = @root AND ${isBy('@person')}))`,
     ),
   };
 }

@@ -42,6 +42,11 @@ export class TopicsTable {
     this.#sql = prepare(db);
   }
 
+  /** The topics that have, or had, a row. */
+  get all(): readonly TopicId[] {
+    return this.#sql.all.all() as TopicId[];
+  }
+
   /** Registers a new row that has a topic. `assignment` is the id of the record that named the topic. */
   add({ author, rowIndex, seq }: Row, topic: TopicId, assignment: MessageId): void {
     this.#sql.addMove.run(rowIndex, seq, idBytes(assignment), keyBytes(author), topic);
@@ -156,6 +161,7 @@ function prepare(db: SqlDatabase) {
       )
       .pluck();
   return {
+    all: db.prepare(`SELECT DISTINCT topic FROM blocks WHERE topic > '${IN_THREAD}'`).pluck(),
     removeMoves: db.prepare('DELETE FROM moves WHERE place = ?'),
     addMove: db.prepare('INSERT INTO moves (place, seq, id, author, topic) VALUES (?, ?, ?, ?, ?)'),
     removeMove: db.prepare('DELETE FROM moves WHERE id = ? AND author = ? RETURNING place').pluck(),

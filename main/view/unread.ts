@@ -1,10 +1,8 @@
-/**
- * Finds the unread messages of the view of all topics, of one topic, or of threads. A message counts as read in a topic only if it was in that topic when
- * the user read the topic. So moving a message can make it unread again, but never marks it as read.
- */
+/** Finds the unread messages of a place, or of the view of all topics. The SQL here is `isRead` of shared/read-marks.ts, for many rows at once. */
 import type { SqlDatabase } from '#platform/sql';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import { readKey } from '../../shared/protocol/wire/key.ts';
+import { FLOOR, markOf, NO_TOPIC, type PlaceKey, THREAD_PREFIX } from '../../shared/read-marks.ts';
 import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
 import {
   CAN_BE_UNREAD,
@@ -19,7 +17,12 @@ import { countedFor } from './topics-table.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
 /** An unread message, and whether it can be a mention, a reply or an announcement. */
-export type UnreadColumns = [rowIndex: RowIndex, refers: 0 | 1];
+export type UnreadColumns = [rowIndex: RowIndex, refers: 0 | 1, seq: Seq];
+
+/** The seq up to which a query takes a place as read. */
+export function readToIn(query: UnreadQuery, place: PlaceKey): Seq {
+  return Math.max(query.after, markOf(query, place));
+}
 
 export class UnreadRows {
   readonly #sql: ReturnType<typeof prepare>;
@@ -31,49 +34,50 @@ export class UnreadRows {
     this.#rowIndexOf = rowIndexOf;
   }
 
-  /** The first `limit` unread messages, or the last ones with the newest first. */
-  find(
-    query: UnreadQuery,
-    limit = UNREAD_MAX,
-    end: 'first' | 'last' = 'first',
-  ): readonly UnreadColumns[] {
-    const { muted = [], readIn = {}, topic } = query;
-    if (topic !== undefined) return this.finderFor(query, limit, end)(topic);
-    const topics = {
-      readIn: JSON.stringify(readIn),
-      leftOut: JSON.stringify(countedFor({ muted })),
-    };
-    const parameters = { ...this.#parametersOf(query, limit), ...topics };
-    return this.#sql.inAll[end].all(parameters) as UnreadColumns[];
+  /** The first unread messages of the view of all topics, or the last ones with the newest first. None is older than the seq `oldest`. */
+  inAllTopics(query: UnreadQuery, oldest: Seq, end: 'first' | 'last'): readonly UnreadColumns[] {
+    return this.#sql.inAll[end].all({
+      ...this.#parametersOf(query, UNREAD_MAX),
+      from: this.#rowIndexOf(oldest),
+      marks: JSON.stringify({ ...query.readIn, [NO_TOPIC]: query.readTo }),
+      leftOut: JSON.stringify(countedFor({ muted: query.muted ?? [] })),
+    }) as UnreadColumns[];
   }
 
-  /** Like {@link find}, for one topic after another. */
+  /** Like {@link inAllTopics}, for one topic after another, or the group's own place. */
   finderFor(
     query: UnreadQuery,
     limit: number,
     end: 'first' | 'last' = 'first',
-  ): (topic: TopicId) => readonly UnreadColumns[] {
-    const { after, muted = [], readIn = {} } = query;
+  ): (place: PlaceKey) => readonly UnreadColumns[] {
     const common = this.#parametersOf(query, limit);
-    return (topic) => {
-      const mark = readIn[topic];
-      const readTo = muted.includes(topic) ? (mark ?? after) : Math.max(after, mark ?? 0);
-      const next = readTo === after ? common.from : this.#rowIndexOf(readTo + 1);
-      return this.#sql.inTopic[end].all({ ...common, topic, readTo, next }) as UnreadColumns[];
+    return (place) => {
+      const readTo = readToIn(query, place);
+      const [select, topic] =
+        place === NO_TOPIC ? [this.#sql.inOwnPlace, null] : [this.#sql.inTopic, place];
+      const next = this.#rowIndexOf(readTo + 1);
+      return select[end].all({ ...common, topic, readTo, next }) as UnreadColumns[];
     };
   }
 
-  /** The last unread answers that stay in these threads, each of which comes with its read mark. */
+  /** The last unread answers that stay in these threads, each of which comes with the row index from which to look. */
   inThreads(
     query: UnreadQuery,
-    threads: readonly (readonly [MessageId, Seq])[],
+    threads: readonly (readonly [MessageId, RowIndex])[],
   ): readonly RowIndex[] {
     const common = this.#parametersOf({ ...query, sentElsewhere: undefined }, UNREAD_MAX);
-    const found = threads.flatMap(([root, readTo]) => {
-      const thread = { root: idBytes(root), next: this.#rowIndexOf(readTo + 1) };
-      return this.#sql.inThread.all({ ...common, ...thread }) as UnreadColumns[];
-    });
+    const found = threads.flatMap(
+      ([root, next]) =>
+        this.#sql.inThread.all({ ...common, root: idBytes(root), next }) as UnreadColumns[],
+    );
     return found.map(([rowIndex]) => rowIndex).toSorted((a, b) => a - b);
+  }
+
+  /** The seq of the oldest unread answer that stays in its thread, followed or not; infinite if there is none. */
+  oldestInThreads(query: UnreadQuery): Seq {
+    const common = this.#parametersOf({ ...query, sentElsewhere: undefined }, 1);
+    const marks = JSON.stringify(query.readIn ?? {});
+    return (this.#sql.inAnyThread.all({ ...common, marks }) as UnreadColumns[])[0]?.[2] ?? Infinity;
   }
 
   /** The last answers from a row index on that stay in their threads and may mention everybody. The threads' read marks are not applied. */
@@ -84,13 +88,13 @@ export class UnreadRows {
 
   /** The last unread messages of a muted topic that may mention the user, however many others have followed. */
   mentionsInMuted(query: UnreadQuery, topic: TopicId): readonly UnreadColumns[] {
-    const next = this.#rowIndexOf((query.readIn?.[topic] ?? query.after) + 1);
+    const next = this.#rowIndexOf(readToIn(query, topic) + 1);
     const common = this.#parametersOf(query, UNREAD_MAX);
     return this.#sql.mentionsIn.all({ ...common, next, topic }) as UnreadColumns[];
   }
 
   #parametersOf(query: UnreadQuery, limit: number) {
-    const { after, except, selfPerson, sentElsewhere } = query;
+    const { except, selfPerson, sentElsewhere } = query;
     return {
       sentAfter: query.sentAfter ?? -1,
       sentElsewhereSeq: sentElsewhere?.seq ?? 0,
@@ -100,7 +104,7 @@ export class UnreadRows {
       announcing: JSON.stringify(query.announcements?.topics ?? []),
       readByAuthor: JSON.stringify(query.readByAuthor ?? {}).replaceAll('-', ''),
       blocked: JSON.stringify(query.blocked ?? []),
-      from: this.#rowIndexOf(after + 1),
+      from: this.#rowIndexOf(readToIn(query, FLOOR) + 1),
       limit,
     };
   }
@@ -125,7 +129,7 @@ const MAY_MENTION_OR_REPLY = `coalesce(thread IS NOT NULL OR EXISTS (SELECT 1 FR
  * the user sent from another device (`UnreadQuery.sentElsewhere`).
  */
 function othersIn(rows: string, condition: string): string {
-  return `SELECT place, ${MAY_MENTION_OR_REPLY} FROM ${rows}
+  return `SELECT place, ${MAY_MENTION_OR_REPLY}, seq FROM ${rows}
           WHERE ${condition} AND ${CAN_BE_UNREAD} AND NOT ${isWrittenBy('@selfPerson')}
             AND id NOT IN (SELECT unhex(value) FROM json_each(@except))
             AND (@readByAuthor = '{}' OR NOT EXISTS (
@@ -140,18 +144,21 @@ function othersIn(rows: string, condition: string): string {
 function prepare(db: SqlDatabase) {
   const ordered = (select: string, order: 'ASC' | 'DESC') =>
     db.prepare(`${select} ORDER BY place ${order} LIMIT +@limit`).raw();
+  const fromBothEnds = (select: string) => ({
+    first: ordered(select, 'ASC'),
+    last: ordered(select, 'DESC'),
+  });
   // Materialised, so that the join gets an index.
-  const marks =
-    'WITH marks (read_topic, read_to) AS MATERIALIZED (SELECT key, value FROM json_each(@readIn))';
-  const isNewInTopic = 'coalesce(moved_at, seq) > coalesce(read_to, 0)';
-  const isShown = 'topic NOT IN (SELECT value FROM json_each(@leftOut))';
-  const movedIn = 'topic = +@topic AND moved_at > +@readTo AND place >= +@from AND place < +@next';
-  const inAll = othersIn(
-    'rows LEFT JOIN marks ON read_topic = +topic',
-    `place >= @from AND (topic IS NULL OR ${isNewInTopic} AND ${isShown})`,
-  );
-  const inTopic = `${othersIn('rows INDEXED BY rows_moved', movedIn)}
-       UNION ALL ${othersIn('rows', 'topic = +@topic AND place >= +@next')}`;
+  const aboveMarks = (rows: string, placeKey: string, condition: string): string =>
+    `WITH marks (place_key, read_to) AS MATERIALIZED (SELECT key, value FROM json_each(@marks))
+     ${othersIn(
+       `${rows} LEFT JOIN marks ON place_key = ${placeKey}`,
+       `place >= @from AND coalesce(moved_at, seq) > coalesce(read_to, 0) AND ${condition}`,
+     )}`;
+  const movedIn = 'topic IS +@topic AND moved_at > +@readTo AND place >= +@from AND place < +@next';
+  const inPlace = (condition: string): string =>
+    `${othersIn('rows INDEXED BY rows_moved', movedIn)}
+     UNION ALL ${othersIn('rows', `${condition} AND place >= +@next`)}`;
   return {
     newestByAuthor: db
       .prepare(
@@ -159,11 +166,23 @@ function prepare(db: SqlDatabase) {
          WHERE seq <= ? AND ${CAN_BE_UNREAD} GROUP BY author_number`,
       )
       .raw(),
-    inAll: {
-      first: ordered(`${marks} ${inAll}`, 'ASC'),
-      last: ordered(`${marks} ${inAll}`, 'DESC'),
-    },
-    inTopic: { first: ordered(inTopic, 'ASC'), last: ordered(inTopic, 'DESC') },
+    inAll: fromBothEnds(
+      aboveMarks(
+        'rows',
+        `coalesce(topic, '${NO_TOPIC}')`,
+        '(topic IS NULL OR topic NOT IN (SELECT value FROM json_each(@leftOut)))',
+      ),
+    ),
+    inTopic: fromBothEnds(inPlace('topic = +@topic')),
+    inOwnPlace: fromBothEnds(inPlace('+topic IS NULL')),
+    inAnyThread: ordered(
+      aboveMarks(
+        'rows INDEXED BY thread_only',
+        `'${THREAD_PREFIX}' || lower(hex(substr(thread, -6)))`,
+        `${STAYS_IN_THREAD} AND thread IS NOT NULL`,
+      ),
+      'ASC',
+    ),
     toEverybody: ordered(
       othersIn(
         'rows',

@@ -47,6 +47,7 @@ import { ListsTable, type Steps } from './lists-table.ts';
 import { MentionsTable } from './mentions-table.ts';
 import { NewsQueries } from './news-queries.ts';
 import { OpenLists } from './open-lists.ts';
+import { PlaceUnreadCounts } from './place-unread.ts';
 import { ProofsTable } from './proofs-table.ts';
 import { RowWriter, type CommitTiming, type Tables } from './row-writer.ts';
 import { SearchIndex } from './search-index.ts';
@@ -65,7 +66,6 @@ import {
   rowOf,
 } from './stored-row.ts';
 import { ThreadsIndex } from './threads-index.ts';
-import { TopicUnreadCounts } from './topic-unread.ts';
 import { countedFor, TopicsTable } from './topics-table.ts';
 import { UnreadRows } from './unread.ts';
 import {
@@ -93,7 +93,7 @@ export class ViewDatabase {
   readonly #signatures: RecordVerifier;
   readonly #tables: Tables;
   readonly #unread: UnreadRows;
-  readonly #topicUnread: TopicUnreadCounts;
+  readonly #counts: PlaceUnreadCounts;
   readonly #openLists = new OpenLists((rowIndex) =>
     this.#read(this.#sql.list.get(rowIndex) as StoredRow, this.seq, 'without-picks'),
   );
@@ -120,9 +120,9 @@ export class ViewDatabase {
       search: new SearchIndex(db, () => this.#state.indexed),
     };
     this.#unread = new UnreadRows(db, (seq) => this.rowIndexOf(seq));
-    this.#topicUnread = new TopicUnreadCounts(db, this.#unread, this.#tables.topics);
+    this.#counts = new PlaceUnreadCounts(db, this.#unread, this.#tables.topics);
     this.archives = new ArchiveIndex(db);
-    this.news = new NewsQueries(this, this.#tables, this.#unread);
+    this.news = new NewsQueries(this, this.#tables, this.#unread, this.#counts);
     this.#carried = carriedTimesIn(db);
     this.#writer = new RowWriter(db, this.#tables, carriedTimesOf ?? this.#carried?.take);
     this.#state = state;
@@ -319,9 +319,11 @@ export class ViewDatabase {
     return { count, first: filter === undefined ? first : this.countIn(filter, first) + 1 };
   }
 
-  /** See {@link TopicUnreadCounts.of}. */
+  /** The counts of those of these topics that have unread messages. */
   unreadIn(topics: readonly TopicId[], request: UnreadQuery): Record<TopicId, number> {
-    return this.#topicUnread.of(topics, request);
+    const unread = this.#counts.of(request);
+    const counts = topics.map((topic) => [topic, unread.get(topic)?.count ?? 0] as const);
+    return Object.fromEntries(counts.filter(([, count]) => count > 0));
   }
 
   /** Up to `limit` rows of a filter from a position on. Their `rowIndex` is their position there. */
@@ -511,7 +513,7 @@ export class ViewDatabase {
   }
 
   #invalidateCaches(modified: readonly RowIndex[], lastOld: RowIndex): void {
-    this.#topicUnread.invalidate(modified, lastOld);
+    this.#counts.invalidate(modified, lastOld);
     this.#openLists.invalidate(modified);
     this.archives.onRowsModified(modified);
   }

@@ -10,6 +10,7 @@ import type {
 } from '../../shared/model.ts';
 import type { DisplayNames } from '../../shared/names.ts';
 import type { Rulings } from '../../shared/record/roster/roster.ts';
+import type { ReadMarks } from '../../shared/read-marks.ts';
 import type { Patch } from '../../shared/util/patch.ts';
 import type { ArchiveHit } from '../../shared/view/archive-hits.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
@@ -130,6 +131,7 @@ export interface ViewAnswers {
   readonly unread: Unread;
   readonly 'unread-rows': UnreadRowList;
   readonly 'unread-aside': UnreadAside;
+  readonly 'settled-marks': SettledMarks | null;
   readonly mentions: readonly Row[];
   readonly 'unread-in': Patch<number>;
   readonly 'newest-by-author': Readonly<Record<PersonKey, MessageId>>;
@@ -164,6 +166,7 @@ export type ViewQuery =
   | ({ readonly kind: 'unread-rows' } & UnreadQuery)
   /** `threads` are the roots of the pending answers. */
   | ({ readonly kind: 'unread-aside'; readonly threads: readonly MessageId[] } & UnreadQuery)
+  | ({ readonly kind: 'settled-marks' } & UnreadQuery)
   /** The newest messages that mention the user, the newest first. */
   | { readonly kind: 'mentions'; readonly limit: number }
   /** How the unread counts per topic have changed since the last such query. */
@@ -217,16 +220,23 @@ export interface UnreadAside {
   readonly rows: readonly Row[];
   /** Those of the query's threads that the user follows. */
   readonly followed: readonly MessageId[];
-  /** No answer up to this seq is unread. */
-  readonly threadsReadTo: Seq;
+}
+
+/** A query's read marks, raised as far as that marks no further message as read. */
+export interface SettledMarks {
+  readonly marks: ReadMarks;
+  /** The messages of `UnreadQuery.except` that these marks cover. */
+  readonly covered: readonly MessageId[];
+  /** Nothing up to this seq is unread in the view of all topics. */
+  readonly allTopicsReadTo: Seq;
 }
 
 /** Defines which messages are unread. */
-export interface UnreadQuery {
+export interface UnreadQuery extends Partial<ReadMarks> {
   readonly sentElsewhere?: SentElsewhere | undefined;
   /** Only messages that were written after this time can be unread. */
   readonly sentAfter?: number | undefined;
-  /** Only messages with a higher seq are unread. */
+  /** Only messages with a higher seq are unread, whatever the marks say. */
   readonly after: Seq;
   /** The local user, whose own messages are never unread. */
   readonly selfPerson: PersonKey;
@@ -236,8 +246,6 @@ export interface UnreadQuery {
   readonly readByAuthor?: Readonly<Record<PersonKey, MessageId>> | undefined;
   /** The members whose messages are never unread. */
   readonly blocked?: readonly PersonKey[] | undefined;
-  /** Read marks per topic and per thread. That of a muted topic or of a thread holds even below `after`. */
-  readonly readIn?: Readonly<Record<TopicId, Seq>>;
   /** The view of all topics leaves these out. */
   readonly muted?: readonly TopicId[];
   readonly announcements?: AnnouncementScope | undefined;

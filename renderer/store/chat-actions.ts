@@ -11,6 +11,7 @@ import type { SelectionActions } from './conversation/selection.ts';
 import type { DraftAttachmentActions } from './files/draft-attachments.ts';
 import type { ForwardingActions } from './conversation/forwarding.ts';
 import type { AttachmentActions } from './files/attachment-actions.ts';
+import type { ReadReporter } from './read-mark.ts';
 
 /** A final row. With its `id` comes all that is known of its place. */
 export interface RowAddress {
@@ -67,6 +68,8 @@ export interface ChatActions
   /** Records the visible range and loads its missing rows. */
   readonly showRange: (from: RowIndex, to: RowIndex) => void;
   readonly setViewingEnd: (isViewingEnd: boolean) => void;
+  /** Call with the rows on screen, so that only their places become read. */
+  readonly trackScreen: ReadReporter['trackScreen'];
   /** Marks the rows up to `rowIndex` as read. Call when the user has seen these rows, but not the end of the conversation. */
   readonly readUpTo: (rowIndex: RowIndex) => Promise<void>;
   /** Marks as read what the user has seen in a thread. */

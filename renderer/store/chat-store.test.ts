@@ -324,6 +324,27 @@ test('reading a part marks the last row on screen, final or pending', async () =
   ]);
 });
 
+test('in the view of all topics a jump reads only the places on screen, and scrolling reads all', async () => {
+  const [trip, food] = ['aa'.repeat(8), 'bb'.repeat(8)];
+  const fake = openFake(5);
+  const chat = createChatStore(fake.bridge);
+  await settle();
+  for (const [at, topic] of [trip, food, trip, food].entries())
+    fake.emit('rows-changed', changeTo(textRow(6 + at, { topic })));
+  const { setViewingEnd, trackScreen } = chat.actions;
+  trackScreen({ from: 5, to: 6 }, false);
+  trackScreen({ from: 9, to: 9 }, false);
+  setViewingEnd(true);
+  setViewingEnd(false);
+  trackScreen({ from: 8, to: 8 }, true);
+  trackScreen({ from: 9, to: 9 }, true);
+  setViewingEnd(true);
+  expect(asked(fake, 'markRead').map(({ shown }) => shown)).toEqual([
+    { [food]: 9 },
+    { [trip]: 8, [food]: 9 },
+  ]);
+});
+
 test('an empty conversation does not report read mark 0', async () => {
   const fake = createFakeBridge();
   const chat = createChatStore(fake.bridge);

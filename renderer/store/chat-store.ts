@@ -30,7 +30,7 @@ import { type DraftAttachmentActions, DraftAttachments } from './files/draft-att
 import { SendOrder } from './files/send-order.ts';
 import { openJournal } from './open-journal.ts';
 import { PlaceSwitcher } from './composer/place-switcher.ts';
-import { reportReadInThread, reportReadMark, reportReadUpTo } from './read-mark.ts';
+import { ReadReporter } from './read-mark.ts';
 import { INITIAL_STATE } from './reducer.ts';
 import { createIpcRequests, ignoreFailure, type IpcRequests } from './requests.ts';
 import { createCommandRunner } from './ui-commands.ts';
@@ -65,7 +65,8 @@ export function createChatStore(
   const feed = createFeed(bridge, store, getSnapshot);
   const loader = createPageLoader(bridge, store);
   const requests = createIpcRequests(journal.ask, () => store.getState().app.selected);
-  const stopReadReports = reportReadMark(requests, store);
+  const reading = new ReadReporter(requests, store);
+  const stopReadReports = reading.start();
   const drafts: Drafts = new Drafts(journal, store);
   const stopDrafts = drafts.start();
   const files = new DraftAttachments({ drafts, journal, order: sendOrder, requests, store });
@@ -74,7 +75,7 @@ export function createChatStore(
   const fileActions: DraftAttachmentActions = files;
   const actions: Omit<ChatActions, 'run'> = {
     ...requests,
-    ...createActions(requests, store),
+    ...createActions(requests, store, reading),
     ...createForwarding(requests, journal, store),
     ...switcher.actions,
     ...navigation.actions,
@@ -82,7 +83,16 @@ export function createChatStore(
     ...fileActions,
     ...createAttachmentActions(requests, store),
     ensureMessageLoaded: createMessageLoader(bridge, store),
-    ...createComposerActions({ drafts, files, journal, requests, sendOrder, store, switcher }),
+    ...createComposerActions({
+      drafts,
+      files,
+      journal,
+      reading,
+      requests,
+      sendOrder,
+      store,
+      switcher,
+    }),
     showRange: loader.showRange,
     retry: feed.refresh,
   };
@@ -118,7 +128,7 @@ export function createChatStore(
 }
 
 /** The actions that also change the store's state. */
-function createActions(requests: IpcRequests, store: StateStore) {
+function createActions(requests: IpcRequests, store: StateStore, reading: ReadReporter) {
   return {
     pinMessage: async (args) => {
       const outcome = await requests.pinMessage(args);
@@ -157,8 +167,9 @@ function createActions(requests: IpcRequests, store: StateStore) {
     setGroupListSearch: (change) =>
       store.setFields({ groupListSearch: { ...store.getState().groupListSearch, ...change } }),
     setViewingEnd: (isViewingEnd) => store.apply({ kind: 'attention-changed', isViewingEnd }),
-    readUpTo: (rowIndex) => reportReadUpTo(requests, store, rowIndex),
-    readInThread: (seen) => reportReadInThread(requests, store, seen),
+    trackScreen: (range, isScrolling) => reading.trackScreen(range, isScrolling),
+    readUpTo: (rowIndex) => reading.reportUpTo(rowIndex),
+    readInThread: (seen) => reading.reportInThread(seen),
     setConversationVisible: (isVisible) =>
       store.apply({ kind: 'visibility-changed', isVisible, now: Date.now() }),
     openDialog: (dialog) => {

@@ -13,7 +13,7 @@ import {
   type PeerId,
   type PeerKey,
   type PersonKey,
-  type Seq,
+  type TopicId,
 } from '../../shared/model.ts';
 import { defaultNameOf, hasTypedIds, namesakesIn, windowNamesOf } from '../../shared/names.ts';
 import {
@@ -30,7 +30,7 @@ import { lazyFor } from '../../shared/util/lazy.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { dayOf, formatSince } from '../text/dates.ts';
 import type { Blocks } from '../../shared/view/concealment.ts';
-import { isThreadMarkKey } from '../../shared/thread-marks.ts';
+import { type ReadMarks, upgradedMarks } from '../../shared/read-marks.ts';
 import type { ChatState } from './chat-state.ts';
 import { coloursOf, preferredColourOf } from './colours.ts';
 import { onlineDevicesOf } from './panel-state.ts';
@@ -128,16 +128,18 @@ function deviceKeysOf(status: PeerStatus | null, who: PersonKey): readonly PeerK
   ];
 }
 
-/** How far a person has read, in the group, in one topic or in one thread, on whichever device; 0 if it is unknown. */
-export function readMarkOf(
+/** The read marks of each of a person's devices. `topic` is the one in which the caller looks. */
+export function readMarksBy(
   { presence, status }: Pick<ChatState, 'presence' | 'status'>,
   who: PersonKey,
-  topic = '',
-): Seq {
-  const markOf = (key: PeerKey): Seq =>
-    presence.readIn?.[key]?.[topic] ??
-    (isThreadMarkKey(topic) ? 0 : (presence.readReceipts[key] ?? 0));
-  return Math.max(...deviceKeysOf(status, who).map(markOf));
+  topic?: TopicId,
+): readonly ReadMarks[] {
+  return deviceKeysOf(status, who).map((key) =>
+    upgradedMarks(
+      { readTo: presence.readReceipts[key] ?? 0, readIn: presence.readIn?.[key] },
+      topic === undefined ? [] : [{ id: topic }],
+    ),
+  );
 }
 
 /** The entry of the person who owns this key; undefined if it is unknown. */
@@ -463,13 +465,13 @@ export function unreadMentionsIn({ app }: ChatState): number {
   return app.groups.reduce((sum, { mentions }) => sum + mentions, 0);
 }
 
-/** A group's unread count. The renderer keeps that of the selected group itself. */
+/** A group's unread count. The renderer keeps that of the selected group itself, unless it has topics. */
 export function unreadIn(
-  { app, attention, conversation, destination }: ChatState,
+  { app, attention, conversation, destination, status }: ChatState,
   { ref, unread, unreadAside = 0 }: GroupCard,
 ): number {
-  // In a topic view the renderer does not see other topics' messages, so use the main process's count.
-  return ref === app.selected && conversation.topic === undefined && destination === null
+  const hasTopics = (conversation.topic ?? status?.topics?.[0]) !== undefined;
+  return ref === app.selected && !hasTopics && destination === null
     ? attention.unreadCount + unreadAside
     : unread;
 }

@@ -485,9 +485,9 @@ export interface ConversationRows {
 /** The other members' presence, as far as they share it. */
 export interface PresenceView {
   readonly typing: readonly PeerKey[];
-  /** Read receipts: each device's read mark. */
+  /** Read receipts: each device's `ReadMarks.readTo`. */
   readonly readReceipts: Readonly<Record<PeerKey, Seq>>;
-  /** Each device's read marks of topics and threads (shared/protocol/topic-reads.ts). */
+  /** Each device's `ReadMarks.readIn` (shared/read-marks.ts). */
   readonly readIn?: Readonly<Record<PeerKey, Readonly<Record<TopicId, Seq>>>>;
   /**
    * Read receipts for pending messages: for each device, the newest of the user's messages that it has displayed before

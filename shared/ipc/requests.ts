@@ -19,6 +19,7 @@ import {
   TIME_MAX,
   type TopicId,
 } from '../model.ts';
+import { NO_TOPIC } from '../read-marks.ts';
 import type { Comparison } from '../safety-check.ts';
 import { PICTURE_BYTES_MAX } from '../record/group-info-limits.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
@@ -224,18 +225,23 @@ export const GROUP_REQUESTS = {
   runDiagnostics: groupRequest('transient', {}, orEmpty<Finding>),
 };
 
+/** What the user has read: up to `seq` in `topic`, or in the view of all topics. With `shown`, only in these places, each up to its own seq. */
+const readInList = {
+  seq: integer(0, Number.MAX_SAFE_INTEGER),
+  topic: v.optional(topic),
+  shown: v.optional(
+    v.record(v.union([topic, v.literal(NO_TOPIC)]), integer(0, Number.MAX_SAFE_INTEGER)),
+  ),
+};
+
 /** Read state of a group; handled by main/groups/reading/read-state.ts. */
 export const READ_STATE_REQUESTS = {
-  /** Marks everything up to `seq`, and all pending messages, as read, apart from threads and muted topics; with `topic`, only that topic's messages. */
-  markRead: groupRequest(
-    'automatic',
-    { seq: integer(0, Number.MAX_SAFE_INTEGER), topic: v.optional(topic) },
-    noResult,
-  ),
-  /** Marks everything up to `seq`, and the pending messages up to `pending`, as read. Answers how many stay unread. */
+  /** Also marks the pending messages as read, in the places that are read up to `seq`. */
+  markRead: groupRequest('automatic', readInList, noResult),
+  /** Like `markRead`, with only the pending messages up to `pending`. Answers how many stay unread in the list. */
   markPartlyRead: groupRequest(
     'automatic',
-    { seq: integer(0, Number.MAX_SAFE_INTEGER), pending: v.optional(message) },
+    { ...readInList, pending: v.optional(message) },
     orNull<number>,
   ),
   /** Marks a thread's answers up to `seq`, and its answers in `pending`, as read. */

@@ -126,7 +126,7 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | MemberLeft
   if (changes.length === 0 || !isMessageRow(row) || row.kind === 'erased') return row;
   const {
     arrivedAt,
-    isMoved,
+    movedAt,
     repliers,
     replyCount,
     staysInThread,
@@ -140,7 +140,7 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | MemberLeft
     ...base,
     ...topicAfter(row, changes),
     ...(arrivedAt !== undefined && { arrivedAt }),
-    ...(isMoved && { isMoved }),
+    ...(movedAt !== undefined && { movedAt }),
     ...(repliers && { repliers }),
     ...(replyCount !== undefined && { replyCount }),
     ...(threadRoot !== undefined && { threadRoot }),

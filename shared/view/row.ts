@@ -60,8 +60,8 @@ interface RowBase extends ThreadPlace {
   readonly protocolEventsBefore: ProtocolSummary | null;
   /** Missing if the row has no topic. An answer that stays in its thread has that of its root. */
   readonly topic?: TopicId;
-  /** The message has come into its topic by a final move. */
-  readonly isMoved?: true;
+  /** The seq of the final move that has brought the message into its topic, or out of one. */
+  readonly movedAt?: Seq;
   /** The number of final answers in its thread. Missing if there are none. */
   readonly replyCount?: number;
   /** The authors of the newest answers, the newest first. */

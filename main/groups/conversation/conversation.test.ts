@@ -38,9 +38,9 @@ function open(
     }),
     clocks: () => NO_CLOCKS,
     readState: {
-      readTo: 1,
+      marks: () => ({ readTo: 1 }),
       joinedAt: () => 0,
-      topics: () => ({ topics: [], readIn: {}, muted: [] }),
+      topics: () => ({ topics: [], muted: [] }),
       ...readState,
     },
     isPermitted: () => true,
@@ -85,7 +85,7 @@ test('a log that is fetched again is new only beyond the read mark, also in a la
   const [changed, heard] = [vi.fn(), vi.fn()];
   const options = {
     commit: 0,
-    readState: { readTo: 102 },
+    readState: { marks: () => ({ readTo: 102 }) },
     onRowsChanged: changed,
     onCounted: heard,
   };
@@ -154,15 +154,18 @@ test('the earlier rows stay when the log is read in several parts', async () => 
 
 test('a new text is never all read, not even before it is counted', async () => {
   const log = story([1], [1, 2], says(7, 2, 'Who comes?'));
-  let [final, wasAllRead] = [1, null];
+  let [final, readTo, wasAllRead] = [1, 1, null];
   const onRowsChanged = () => (wasAllRead = conversation.unread.isAllRead);
-  const conversation = open(log, () => final, { onRowsChanged });
+  const conversation = open(log, () => final, {
+    onRowsChanged,
+    readState: { marks: () => ({ readTo }) },
+  });
   await conversation.load([]);
   final = 3;
   conversation.addFinal(log.slice(1));
   await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(3));
   expect(wasAllRead).toBe(false);
-  conversation.unread.markRead(3);
+  readTo = 3;
   await conversation.unread.recount();
   expect(conversation.unread.isAllRead).toBe(true);
 });
@@ -170,11 +173,10 @@ test('a new text is never all read, not even before it is counted', async () => 
 test('a pending answer is unread in a thread of the user alone, and stays read once it is final', async () => {
   const answers = [answersInThread(9, 2, 7, 'Me'), answersInThread(10, 3, 8, 'No')];
   const log = story([1], says(7, 1, 'Who drives?'), says(8, 2, 'Rain?'), ...answers);
-  let [final, readAside] = [3, []];
-  const readState = { readTo: 3, readAside: () => readAside };
+  let [final, readIds] = [3, []];
+  const readState = { marks: () => ({ readTo: 3 }), readIds: () => readIds };
   const conversation = open(log, () => final, { commit: 3, readState });
   await conversation.load(answers.map((answer) => decodedMessageOf(answer, null, () => true)));
-  conversation.unread.markRead(3);
   await conversation.unread.recount();
   expect(conversation.unread.total).toEqual({ count: 1, mentions: 1 });
   expect(conversation.unread.aside).toMatchObject([{ text: 'Me', thread: idOf(7) }]);
@@ -182,7 +184,7 @@ test('a pending answer is unread in a thread of the user alone, and stays read o
     'Rain?',
     undefined,
   ]);
-  [final, readAside] = [5, [idOf(9)]];
+  [final, readIds] = [5, [idOf(9)]];
   conversation.addFinal(log.slice(3));
   await vi.waitFor(() => expect(conversation.allTopics.seq).toBe(5));
   await conversation.unread.recount();

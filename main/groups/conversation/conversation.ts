@@ -20,7 +20,7 @@ import {
   type Payload,
   type PayloadOfKind,
 } from '../../../shared/record/payload.ts';
-import { pendingCallsIn } from '../../../shared/view/fold-pending.ts';
+import { pendingCallsIn, type PendingMessageRow } from '../../../shared/view/fold-pending.ts';
 import { pendingJudge, type PendingMessage } from '../../../shared/view/pending-message.ts';
 import { type TopicAssignments, topicOf } from '../../../shared/record/topic.ts';
 import type { TopicState } from '../../../shared/topic-rights.ts';
@@ -119,7 +119,7 @@ export class Conversation {
     const read: ViewOptions['read'] = async (from) => ({
       ...(await deps.read(from)),
       arrivals: this.#arrivalContext,
-      unreadAfterSeq: this.unread.unreadAfterSeq,
+      unreadAfterSeq: this.unread.unreadAfterSeqIn(),
     });
     this.#viewHandle = views.open({
       folder,
@@ -154,7 +154,7 @@ export class Conversation {
 
   /** Handles entries that have just become final, in log order. */
   addFinal(entries: readonly Entry[]): void {
-    const { unreadAfterSeq } = this.unread;
+    const unreadAfterSeq = this.unread.unreadAfterSeqIn();
     const { isPermitted, personOf } = this.#deps;
     for (const entry of entries) {
       // Match only message entries, because a malicious leader can give any other entry the id of a pending message.
@@ -297,6 +297,11 @@ export class Conversation {
   /** The pending and detached messages, in the order in which they are shown. */
   get pending(): readonly PendingMessage[] {
     return this.#pending.folded.messages;
+  }
+
+  /** The rows of the pending messages. */
+  get pendingRows(): readonly PendingMessageRow[] {
+    return this.#pending.folded.rows;
   }
 
   /** The newest text message in the view of all topics with its edits applied, or call; null if there is none. */

@@ -72,7 +72,7 @@ test.each<[string, Story, number | undefined]>([
       rulings: { ...NO_RULINGS, devices },
       clocks: clocks(),
     }),
-    readState: { readTo: 1, topics: () => ({ topics: [], readIn: {}, muted: [] }) },
+    readState: { marks: () => ({ readTo: 1 }), topics: () => ({ topics: [], muted: [] }) },
     onFailed: ({ message }) => expect.unreachable(message),
   });
   onTestFinished(async () => {

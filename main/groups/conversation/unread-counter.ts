@@ -4,7 +4,8 @@ import { isMissedCall } from '../../../shared/calls/call-summary.ts';
 import type { Unread } from '../../../shared/ipc/contract.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import { ALL_THREADS } from '../../../shared/thread-marks.ts';
+import type { UnreadMessages } from '../../../shared/notifications.ts';
+import { markOf, NO_TOPIC, type PlaceKey, type ReadMarks } from '../../../shared/read-marks.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
 import { patched } from '../../../shared/util/patch.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
@@ -16,12 +17,11 @@ import {
 import { isShown } from '../../../shared/view/concealment.ts';
 import { passesFilter, UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { Guard } from '../../util/guard.ts';
-import type { SentElsewhere, ViewQuery } from '../../view/view-messages.ts';
+import type { SentElsewhere, SettledMarks, ViewQuery } from '../../view/view-messages.ts';
 import type { ViewHandle } from '../../view/view-client.ts';
 import { Alarm } from '../../util/clock.ts';
 import type { PendingMessages } from './pending-messages.ts';
 import {
-  type ListedUnread,
   UnreadList,
   type UnreadListDeps,
   type UnreadMessage,
@@ -32,25 +32,23 @@ import { isWrittenBy } from '../../../shared/sender.ts';
 /** Delay before unread messages are recounted, so that a burst is counted once. */
 const RECOUNT_DELAY_MS = 50;
 
-/** A group's topics, with the user's read state for them. */
+/** A group's topics, and which of them are counted. */
 export interface TopicReadState {
   readonly topics: readonly TopicId[];
-  /** The read mark of each topic and thread that was read on its own, and of the muted topics. */
-  readonly readIn: Readonly<Record<TopicId, Seq>>;
   readonly muted: readonly TopicId[];
   readonly announcements?: AnnouncementScope | undefined;
 }
 
 /** What the user has read. Plain fields are a snapshot from when the group was opened; the functions return current values. */
 export interface StoredReadState {
-  /** The user's read mark; null if they have never viewed the group here. */
-  readonly readTo: Seq | null;
+  /** Null until the user has viewed the group, here or on another device. */
+  readonly marks: () => ReadMarks | null;
   /** For each author, the newest message that the user has read while it was not final. */
   readonly readPending?: Readonly<Record<PersonKey, MessageId>> | undefined;
   /** Like `readPending`, for messages that a cut of the log has given other numbers. */
   readonly readBeforeCut?: () => Readonly<Record<PersonKey, MessageId>> | undefined;
-  /** The messages in threads and muted topics that the user has read while they were not final. */
-  readonly readAside?: () => readonly MessageId[];
+  /** The messages that the user has read while they were not final, and that `readPending` does not cover. */
+  readonly readIds?: () => readonly MessageId[];
   /** The members whose messages are never unread. */
   readonly blocked?: () => readonly PersonKey[];
   /** The newest final text that the user has written on another device. */
@@ -73,7 +71,10 @@ export interface UnreadCounterDeps extends UnreadListDeps {
   readonly readState: StoredReadState;
   readonly listener: {
     /** The newest text or the number of unread messages may have changed. */
-    readonly onCounted: (unread: ListedUnread) => void;
+    readonly onCounted: (
+      unread: UnreadMessages<UnreadMessage>,
+      settled: SettledMarks | null,
+    ) => void;
   };
 }
 
@@ -91,13 +92,14 @@ interface MessageSource {
 export class UnreadCounter {
   readonly #deps: UnreadCounterDeps;
   readonly #source: MessageSource;
-  /** The read mark. It is beyond this peer's log if the user has read on another device, or a browser has lost its log. */
-  #readTo: Seq;
+  /** The user had read something when the group was opened. */
+  readonly #hadRead: boolean;
+  /** See `SettledMarks.allTopicsReadTo`. */
+  allTopicsReadTo: Seq = Infinity;
   /** Cached result of `deps.admissionSeq`; null until it is known. */
   #admissionSeq: Seq | null = null;
   /** Messages that the user read while they were pending. They stay read when they become final. */
   #readIds = new Set<MessageId>();
-  #hasViewed: boolean;
   #unread: Unread = { count: 0, first: null, mentions: 0 };
   /** The unread messages of the selected topic; null in the all-topics view. */
   #unreadInTopic: Unread | null = null;
@@ -120,36 +122,40 @@ export class UnreadCounter {
     this.#deps = deps;
     this.#source = source;
     this.#list = new UnreadList(deps);
-    this.#readTo = deps.readState.readTo ?? deps.commit;
-    this.#hasViewed = deps.readState.readTo !== null;
+    this.#hadRead = (deps.readState.marks()?.readTo ?? 0) > 0;
   }
 
   /** Call with the messages that are pending when the group is opened. */
   trackStored(pending: readonly DecodedMessage[]): void {
     this.#list.trackStored(pending);
-    this.#applyPendingMarks(pending, this.#deps.readState.readPending);
+    this.applyPendingMarks(this.#deps.readState.readPending);
   }
 
-  /** Marks the pending messages that `marks` cover as read. */
-  #applyPendingMarks(
-    pending: readonly DecodedMessage[],
-    marks: StoredReadState['readPending'],
-  ): void {
-    for (const message of this.withoutAside(pending))
-      if (wasReadWhilePending(message, marks)) this.#readIds.add(message.id);
+  /** Marks the pending messages that `marks` cover as read. They cover no answer that stays in its thread. */
+  applyPendingMarks(marks: StoredReadState['readPending']): void {
+    const covered = this.#outsideThreads.filter((message) => wasReadWhilePending(message, marks));
+    for (const { id } of covered) this.#readIds.add(id);
   }
 
-  /** Leaves out the pending messages that reading the view of all topics does not mark as read. */
-  withoutAside<Message extends Pick<PendingMessage, 'id'>>(
-    pending: readonly Message[],
-  ): readonly Message[] {
-    const { muted } = this.#deps.readState.topics();
-    const aside = new Set(
-      this.#source.pending.folded.rows.flatMap((row) =>
-        passesFilter({ muted }, row) ? [] : row.id,
-      ),
-    );
-    return pending.filter(({ id }) => !aside.has(id));
+  get #outsideThreads(): readonly PendingMessage[] {
+    const { messages, rows } = this.#source.pending.folded;
+    const answers = new Set(rows.flatMap((row) => (row.staysInThread ? row.id : [])));
+    return messages.filter(({ id }) => !answers.has(id));
+  }
+
+  /** Marks pending messages as read. Returns, for each author, the run of read messages with which theirs begin. */
+  markPendingRead(ids: readonly MessageId[]): readonly PendingMessage[] {
+    const { pending } = this.#source;
+    // A message that has become final may be in a place whose mark does not cover it yet.
+    const final = [...this.#readIds].filter((id) => !pending.has(id));
+    for (const id of final.slice(0, -UNREAD_MAX)) this.#readIds.delete(id);
+    for (const id of ids) this.#readIds.add(id);
+    const stored = new Set(this.#deps.readState.readIds?.());
+    const withUnread = new Set<PersonKey>();
+    return this.#outsideThreads.filter(({ author, id }) => {
+      if (!this.#readIds.has(id) && !stored.has(id)) withUnread.add(author);
+      return !withUnread.has(author);
+    });
   }
 
   /** Call with each new message, after its time has been corrected for clock skew. */
@@ -186,8 +192,8 @@ export class UnreadCounter {
    */
   isReplayOfShownMessage(message: PendingMessage): boolean {
     const { commit } = this.#deps;
-    const { activeAt = 0, readPending, readTo } = this.#deps.readState;
-    if (commit > 0 || (readTo ?? 0) === 0) return false;
+    const { activeAt = 0, readPending } = this.#deps.readState;
+    if (commit > 0 || !this.#hadRead) return false;
     return message.isDetached === true
       ? message.writtenAt <= activeAt
       : wasReadWhilePending(message, readPending);
@@ -197,17 +203,22 @@ export class UnreadCounter {
     return this.#oldDetachedIds.has(id);
   }
 
-  /** Only entries after this seq can be unread. */
-  get unreadAfterSeq(): Seq {
-    return Math.max(this.#readTo, this.admissionSeq);
+  /** Nothing is unread in what a group had when it was opened, if the user has never viewed it. */
+  get firstFloor(): Seq {
+    return this.#deps.readState.marks() === null ? this.#deps.commit : 0;
   }
 
-  /** Like {@link unreadAfterSeq}, in a topic or in the view of all topics. A muted topic keeps its own mark. */
-  unreadAfterSeqIn(topic: TopicId | undefined): Seq {
-    if (topic === undefined) return this.unreadAfterSeq;
-    const { muted, readIn } = this.#deps.readState.topics();
-    const mark = muted.includes(topic) ? readIn[topic] : undefined;
-    return mark === undefined ? this.unreadAfterSeq : Math.max(mark, this.admissionSeq);
+  /** No entry up to this seq is unread, whatever the marks say. */
+  get #historyEnd(): Seq {
+    return Math.max(this.firstFloor, this.admissionSeq);
+  }
+
+  /** Only entries after this seq can be unread in a topic, or in the view of all topics. */
+  unreadAfterSeqIn(topic?: TopicId): Seq {
+    const { marks, topics } = this.#deps.readState;
+    const places = topic === undefined ? placesInAllTopics(topics()) : [topic];
+    const read = marks() ?? {};
+    return Math.max(this.#historyEnd, Math.min(...places.map((place) => markOf(read, place))));
   }
 
   /** The sequence number of the user's admission. Earlier messages are history and never unread. */
@@ -223,8 +234,14 @@ export class UnreadCounter {
       ...(this.#unreadInTopic ?? this.#unread),
       ...(pending.length > 0 && { pending }),
     };
-    if (this.#hasViewed) return unread;
+    if (this.#deps.readState.marks() !== null) return unread;
     return unread.count + pending.length > 0 ? { ...unread, isFirstVisit: true } : null;
+  }
+
+  /** The number of unread messages in the current view, final or pending. */
+  get countInView(): number {
+    const unread = this.inView;
+    return (unread?.count ?? 0) + (unread?.pending?.length ?? 0);
   }
 
   /** The number of unread messages, final or pending, and how many of them mention or reply to the user. */
@@ -285,12 +302,12 @@ export class UnreadCounter {
     const sentElsewhereAt = this.#pendingSentElsewhere?.sentAt ?? -Infinity;
     const readBeforeCut = this.#deps.readState.readBeforeCut?.();
     const blocked = this.#deps.readState.blocked?.() ?? [];
-    const readAside = new Set(this.#deps.readState.readAside?.());
+    const readIds = new Set(this.#deps.readState.readIds?.());
     return rows.filter(
       (row) =>
         row.writtenAt >
           Math.max('staysInThread' in row ? -Infinity : sentElsewhereAt, readAsGuestUntil) &&
-        !readAside.has(row.id) &&
+        !readIds.has(row.id) &&
         (row.kind === 'call' ? !blocked.includes(row.author) : isShown(row, { blocked })) &&
         !this.#oldDetachedIds.has(row.id) &&
         !isWrittenBy(row, selfPerson) &&
@@ -306,61 +323,33 @@ export class UnreadCounter {
     return text && { seq: Number.MAX_SAFE_INTEGER, sentAt: text.writtenAt };
   }
 
-  /** Marks everything up to `seq`, and all pending messages, as read, apart from threads and muted topics. */
-  markRead(seq: Seq): void {
-    this.#hasViewed = true;
-    this.#readTo = Math.max(this.#readTo, seq);
-    this.#readIds = new Set(
-      this.withoutAside(this.#source.pending.folded.messages).map(({ id }) => id),
-    );
-    this.recountSoon();
-  }
-
-  /** Marks the messages up to these read marks as read. Pending messages that were read before stay read. */
-  raiseMarks(seq: Seq, readPending: Readonly<Record<PersonKey, MessageId>>): void {
-    this.#hasViewed = true;
-    this.#readTo = Math.max(this.#readTo, seq);
-    this.#applyPendingMarks(this.#source.pending.folded.messages, readPending);
-    this.recountSoon();
-  }
-
-  /** Marks a topic's pending messages as read. `ReadState` persists the read mark for its final ones. */
-  markReadIn(topic: TopicId): void {
-    const { pending } = this.#source;
-    const inTopic = pending.folded.rows.filter((row) => passesFilter(topic, row));
-    // Keep the ids that were read earlier: those messages may have become final in a topic that the user has not viewed since.
-    const earlier = [...this.#readIds];
-    const final = earlier.filter((id) => !pending.has(id)).slice(-UNREAD_MAX);
-    const stillPending = earlier.filter((id) => pending.has(id));
-    this.#readIds = new Set([...final, ...stillPending, ...inTopic.map(({ id }) => id)]);
-    this.recountSoon();
-  }
-
   /** Recounts; resolves when the counts are up to date. */
   async recount(): Promise<void> {
     const { pending, viewHandle } = this.#source;
     const { query } = viewHandle();
     const { topics, ...readState } = this.#deps.readState.topics();
+    const marks = this.#deps.readState.marks();
     const criteria = {
-      after: this.unreadAfterSeq,
+      after: this.#historyEnd,
+      ...marks,
       sentElsewhere: this.#pendingSentElsewhere ?? this.#deps.readState.sentElsewhere?.(),
       sentAfter: this.#deps.readState.readAsGuestUntil,
       readByAuthor: this.#deps.readState.readBeforeCut?.(),
       blocked: this.#deps.readState.blocked?.(),
       selfPerson: this.#deps.selfPerson,
       // The view has no rows of the messages that are still pending.
-      except: [...this.#readIds, ...(this.#deps.readState.readAside?.() ?? [])].filter(
+      except: [...this.#readIds, ...(this.#deps.readState.readIds?.() ?? [])].filter(
         (id) => !pending.has(id) || pending.isFinal(id),
       ),
       ...readState,
-      readIn: this.#fromAdmission(readState),
     };
     const topic = this.#source.topic();
     const { arrived } = this.#updates;
-    const [unread, unreadInTopic, list] = await Promise.all([
+    const [unread, unreadInTopic, list, settled] = await Promise.all([
       query({ kind: 'unread', ...criteria }),
       topic === undefined ? null : query({ kind: 'unread', ...criteria, topic }),
       this.#list.read(query, criteria, this.#snapshot),
+      marks && query({ kind: 'settled-marks', ...criteria }),
       this.#recountTopics({ kind: 'unread-in', ...criteria, topics }),
     ]);
     [this.#unread, this.#unreadInTopic] = [unread, unreadInTopic];
@@ -369,19 +358,9 @@ export class UnreadCounter {
     this.#aside = this.#important.filter(({ isAside }) => isAside);
     this.#mentionedIn = topicsWithMentions(list.messages, readState.announcements);
     this.#updates.counted = arrived;
-    if (!this.#isClosed) this.#deps.listener.onCounted(list);
-  }
-
-  /** Raises the marks that hold below the group's mark to the user's admission. */
-  #fromAdmission({ muted, readIn }: Omit<TopicReadState, 'topics'>): TopicReadState['readIn'] {
-    const marks = {
-      ...readIn,
-      [ALL_THREADS]: Math.max(readIn[ALL_THREADS] ?? 0, this.admissionSeq),
-    };
-    return {
-      ...marks,
-      ...Object.fromEntries(muted.map((topic) => [topic, this.unreadAfterSeqIn(topic)])),
-    };
+    this.allTopicsReadTo = settled?.allTopicsReadTo ?? Infinity;
+    for (const id of settled?.covered ?? []) this.#readIds.delete(id);
+    if (!this.#isClosed) this.#deps.listener.onCounted(list, settled);
   }
 
   /** Each answer builds on the one before, so it is applied as it arrives. */
@@ -412,6 +391,11 @@ export class UnreadCounter {
     this.#recount.clear();
     this.#isClosed = true;
   }
+}
+
+/** The places that the view of all topics shows. */
+export function placesInAllTopics({ muted, topics }: TopicReadState): readonly PlaceKey[] {
+  return [NO_TOPIC, ...topics.filter((topic) => !muted.includes(topic))];
 }
 
 /** An announcement notifies like a mention, but is none. An answer in a thread is not read by opening its topic. */

@@ -58,11 +58,6 @@ export interface UnreadListDeps {
   readonly isBehind: () => boolean;
 }
 
-export interface ListedUnread extends UnreadMessages<UnreadMessage> {
-  /** See `UnreadAside.threadsReadTo`. */
-  readonly threadsReadTo: Seq;
-}
-
 export class UnreadList {
   readonly #deps: UnreadListDeps;
   /** Whether each message of the last list was important. */
@@ -95,7 +90,7 @@ export class UnreadList {
     query: ViewHandle['query'],
     criteria: UnreadQuery,
     { edited, pending, seq, unreadRows }: UnreadSnapshot,
-  ): Promise<ListedUnread> {
+  ): Promise<UnreadMessages<UnreadMessage>> {
     const parentIds = unreadRows.flatMap((row) => (row.kind === 'text' && row.replyTo) || []);
     const ids = [...new Set([...parentIds, ...edited])];
     const threads = [
@@ -164,7 +159,7 @@ export class UnreadList {
     this.#known = known;
     this.#isLoaded = seq >= this.#deps.commit;
     this.#listedTo = Math.max(this.#listedTo, seq, ...final.rows.map((row) => row.seq));
-    return { messages, unlisted: final.unlisted, threadsReadTo: aside.threadsReadTo };
+    return { messages, unlisted: final.unlisted };
   }
 
   #isNew(row: (Row | PendingMessageRow) & { readonly kind: 'text' }, isMention: boolean): boolean {

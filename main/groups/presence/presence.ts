@@ -17,11 +17,15 @@ import { memberWithId, personOf } from '../../../shared/persons.ts';
 import { type EphemeralFrame, type TraceFrame } from '../../../shared/protocol/ephemeral.ts';
 import { lastReadOf, type PendingReads } from '../../../shared/protocol/pending-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import {
+  marksCappedAt,
+  mergedMarks,
+  newestMarks,
+  upgradedMarks,
+} from '../../../shared/read-marks.ts';
 import type { DecodedMessage } from '../../../shared/record/payload.ts';
-import { isThreadMarkKey } from '../../../shared/thread-marks.ts';
 import type { TimestampedMessage } from '../../../shared/view/written-at.ts';
 import { wallNow } from '../../util/clock.ts';
-import { highest } from '../reading/read-state.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { LastKnownMember } from '../settings/settings-schema.ts';
 
@@ -31,6 +35,9 @@ const TYPING_REFRESH_MS = 3_000;
 const TYPING_EXPIRY_MS = 6_000;
 /** Granularity of last-seen times: a crash of this app loses at most this much. */
 const LAST_SEEN_STEP_MS = 10 * 60_000;
+
+/** This many read marks of each device are kept. */
+const KNOWN_MARKS_MAX = 256;
 
 /** trace-sharing.ts handles the frames about traces. */
 type PresenceFrame = Exclude<EphemeralFrame, TraceFrame>;
@@ -95,15 +102,10 @@ export class PresenceTracker {
       // An empty receipt says that the member has switched receipts off.
       const isEmpty = frame.seq === 0 && frame.topics === undefined;
       const known = isEmpty ? undefined : this.#lastKnownByDevice.get(device);
-      const { readIn = {}, readTo } = known ?? NEVER_SEEN;
-      // The receipt's seq speaks for each topic that it leaves out.
-      const kept = Object.entries(readIn).flatMap(([key, seq]) =>
-        isThreadMarkKey(key) || seq > frame.seq ? [[key, seq] as const] : [],
-      );
-      this.#update(device, {
-        readTo: Math.max(readTo, frame.seq),
-        readIn: highest(Object.fromEntries(kept), frame.topics),
-      });
+      const topics = this.#context.lastStatus?.topics;
+      const received = upgradedMarks({ readTo: frame.seq, readIn: frame.topics }, topics);
+      const marks = mergedMarks(upgradedMarks(known ?? NEVER_SEEN, topics), received);
+      this.#update(device, newestMarks(marks, KNOWN_MARKS_MAX));
       this.#trackPendingReads(device, frame.pending ?? []);
       this.#persist();
       this.#onViewChanged();
@@ -222,11 +224,10 @@ export class PresenceTracker {
 
   /** A fork gives the seqs after `seq` to other messages, which nobody has stored or read yet. */
   rewindTo(seq: Seq): void {
-    for (const [device, { confirmedTo = 0, readTo, storedTo }] of this.#lastKnownByDevice)
+    for (const [device, { confirmedTo = 0, readIn, readTo, storedTo }] of this.#lastKnownByDevice)
       this.#update(device, {
         confirmedTo: Math.min(confirmedTo, seq),
-        readTo: Math.min(readTo, seq),
-        readIn: undefined,
+        ...marksCappedAt({ readIn, readTo }, seq),
         storedTo: Math.min(storedTo, seq),
       });
     this.#persist();

@@ -2,26 +2,28 @@
  * Syncs one group's read marks between the user's connected devices, even if read receipts are off. Offline devices get
  * them in notes (state-notes.ts).
  */
-import {
-  isFormerMember,
-  type PeerId,
-  type PeerKey,
-  type Seq,
-  signerOf,
-} from '../../../shared/model.ts';
+import { isFormerMember, type PeerId, type PeerKey, signerOf } from '../../../shared/model.ts';
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import { type ReadReceipt, readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
-import { type TopicReads, topicReadsOf } from '../../../shared/protocol/topic-reads.ts';
+import { RECEIPT_MARKS_MAX } from '../../../shared/protocol/topic-reads.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
+import {
+  FLOOR,
+  markOf,
+  marksAbove,
+  marksIn,
+  mergedMarks,
+  type ReadMarks,
+} from '../../../shared/read-marks.ts';
 import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { SessionContext } from '../session-context.ts';
-import { highest, laggingTopicsOf, marksWithMuted, type ReadMarks } from './read-state.ts';
+import { readMarksOf, type SyncedMarks } from './read-state.ts';
 
 export interface ReadMarkSyncDeps {
   /** Raises the local read marks to `marks`. False if none has changed. */
-  readonly raise: (marks: ReadMarks) => boolean;
+  readonly raise: (marks: SyncedMarks) => boolean;
   /**
    * After the user has read or written a message on another device, this is called with each new unread count, until nothing is unread
    * or the user reads on this device.
@@ -38,7 +40,7 @@ export class ReadMarkSync {
   readonly #context: SessionContext;
   readonly #deps: ReadMarkSyncDeps;
   /** The user's other connected devices, each with the highest read marks exchanged with it. */
-  #connected = new Map<PeerKey, { readonly id: PeerId; knows: Seq; knowsIn?: TopicReads }>();
+  #connected = new Map<PeerKey, { readonly id: PeerId; knows: ReadMarks }>();
   #ownDevices: ReadonlySet<PeerKey> = new Set();
   #reportsReadElsewhere = false;
   wasLastReadElsewhere = false;
@@ -64,7 +66,10 @@ export class ReadMarkSync {
       ({ connected, key }) => connected && this.#ownDevices.has(key),
     );
     this.#connected = new Map(
-      connectedOwnPeers.map(({ id, key }) => [key, this.#connected.get(key) ?? { id, knows: 0 }]),
+      connectedOwnPeers.map(({ id, key }) => [
+        key,
+        this.#connected.get(key) ?? { id, knows: { readTo: 0 } },
+      ]),
     );
     this.#send();
   }
@@ -75,18 +80,22 @@ export class ReadMarkSync {
     this.#send();
   }
 
-  /** Handles a read receipt. Those of other people are ignored. */
-  onReadReceipt(sender: PeerKey, { seq: readTo, topics }: ReadReceipt): void {
-    if (!this.#ownDevices.has(sender)) return;
-    const device = this.#connected.get(sender);
-    if (device !== undefined) {
-      device.knows = Math.max(device.knows, readTo);
-      device.knowsIn = highest(device.knowsIn ?? {}, topics);
-    }
-    this.adopt({ readTo, readIn: topics });
+  /** Call when the marks have risen by themselves. After a reading elsewhere that device does the same, and would take them for a reading here. */
+  onSettled(): void {
+    if (!this.wasLastReadElsewhere) return this.#send();
+    for (const device of this.#connected.values())
+      device.knows = mergedMarks(device.knows, readMarksOf(this.#context));
   }
 
-  adopt(marks: ReadMarks): void {
+  /** Handles a read receipt. Those of other people are ignored. */
+  onReadReceipt(sender: PeerKey, { seq: readTo, topics: readIn }: ReadReceipt): void {
+    if (!this.#ownDevices.has(sender)) return;
+    const device = this.#connected.get(sender);
+    if (device !== undefined) device.knows = mergedMarks(device.knows, { readTo, readIn });
+    this.adopt({ readTo, readIn });
+  }
+
+  adopt(marks: SyncedMarks): void {
     if (!this.#deps.raise(marks)) return;
     this.wasLastReadElsewhere = true;
     this.#reportsReadElsewhere = true;
@@ -146,15 +155,16 @@ export class ReadMarkSync {
 
   #send(): void {
     if (this.#connected.size === 0) return;
-    const seq = this.#context.groupSettings?.readTo ?? 0;
-    const topics = topicReadsOf(marksWithMuted(this.#context), seq, laggingTopicsOf(this.#context));
+    const marks = readMarksOf(this.#context);
+    const floor = markOf(marks, FLOOR);
     for (const device of this.#connected.values()) {
-      const { knows, knowsIn = {} } = device;
-      const lacks = ([topic, to]: [string, Seq]): boolean => to > (knowsIn[topic] ?? 0);
-      if (knows >= seq && !Object.entries(topics ?? {}).some(lacks)) continue;
-      device.knows = Math.max(knows, seq);
-      device.knowsIn = highest(knowsIn, topics);
-      this.#context.peerHandle?.sendReadReceipt(readReceiptOf(seq, undefined, topics), device.id);
+      const lacked = marksAbove(marks, device.knows);
+      device.knows = mergedMarks(device.knows, marks);
+      while (lacked.length > 0) {
+        const { readIn } = marksIn(Object.fromEntries(lacked.splice(0, RECEIPT_MARKS_MAX)));
+        const receipt = readReceiptOf(marks.readTo, undefined, { ...readIn, [FLOOR]: floor });
+        this.#context.peerHandle?.sendReadReceipt(receipt, device.id);
+      }
     }
   }
 }

@@ -1,4 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { FLOOR } from '../../../shared/read-marks.ts';
 import { fakeSession } from '../testing/fake-session.ts';
 import { ReadReceiptSender } from './read-receipt-sender.ts';
 
@@ -16,5 +17,5 @@ test('continuous reading is throttled, and the last receipt has the final positi
   }
   vi.advanceTimersByTime(1_000);
   expect(sent.length).toBeLessThanOrEqual(8);
-  expect(sent.at(-1)).toEqual({ kind: 'read-receipt', seq: stored.readTo });
+  expect(sent.at(-1)).toEqual({ kind: 'read-receipt', seq: stored.readTo, topics: { [FLOOR]: 0 } });
 });

@@ -5,11 +5,11 @@
 import { runtime, type Timer } from '#platform/runtime';
 import { readReceiptOf } from '../../../shared/protocol/ephemeral.ts';
 import { pendingReadsOf } from '../../../shared/protocol/pending-reads.ts';
-import { topicReadsOf } from '../../../shared/protocol/topic-reads.ts';
-import { ALL_THREADS } from '../../../shared/thread-marks.ts';
+import { RECEIPT_MARKS_MAX } from '../../../shared/protocol/topic-reads.ts';
+import { marksAbove, newestMarks } from '../../../shared/read-marks.ts';
 import type { OwnReadMark } from '../../peer/peer-options.ts';
 import type { SessionContext } from '../session-context.ts';
-import { laggingTopicsOf, marksWithMuted } from './read-state.ts';
+import { readMarksOf } from './read-state.ts';
 
 /** Minimum interval between the user's read receipts. */
 const RECEIPT_INTERVAL_MS = 1_000;
@@ -33,14 +33,9 @@ export class ReadReceiptSender {
       ([author]) => author !== selfPerson,
     );
     const pending = others.length > 0 ? pendingReadsOf(Object.fromEntries(others)) : undefined;
-    const { [ALL_THREADS]: _, ...marks } = marksWithMuted(this.#context);
-    const lagging = laggingTopicsOf(this.#context);
-    const topics = topicReadsOf(marks, readTo, lagging);
-    // The seq speaks for every topic whose mark has no room.
-    const leftOut = lagging.flatMap((topic) =>
-      topics?.[topic] === undefined ? (marks[topic] ?? []) : [],
-    );
-    return { readTo, receipt: readReceiptOf(Math.min(readTo, ...leftOut), pending, topics) };
+    const marks = newestMarks(readMarksOf(this.#context), RECEIPT_MARKS_MAX);
+    const hasMarks = marksAbove(marks, { readTo: 0 }).length > 0;
+    return { readTo, receipt: readReceiptOf(readTo, pending, hasMarks ? marks.readIn : undefined) };
   }
 
   sendSoon(): void {

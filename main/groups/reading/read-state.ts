@@ -6,19 +6,28 @@ import { announcementScopeOf } from '../../../shared/announcements.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
-import type { TopicReads } from '../../../shared/protocol/topic-reads.ts';
-import { ALL_THREADS, isThreadMarkKey, threadMarkKey } from '../../../shared/thread-marks.ts';
+import {
+  FLOOR,
+  highest,
+  marksAbove,
+  marksCappedAt,
+  marksIn,
+  mergedMarks,
+  type PlaceMarks,
+  placeKeyOf,
+  type ReadMarks,
+  threadPlace,
+  upgradedMarks,
+} from '../../../shared/read-marks.ts';
 import { UNREAD_MAX } from '../../../shared/view/row.ts';
-import type { SentElsewhere } from '../../view/view-messages.ts';
+import type { SentElsewhere, SettledMarks } from '../../view/view-messages.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
+import { placesInAllTopics, type TopicReadState } from '../conversation/unread-counter.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 
-/** How far the user has read: in the group, in each topic and thread, and in each author's pending messages. */
-export type ReadMarks = Pick<GroupSettings, 'readIn' | 'readPending'> & { readonly readTo: Seq };
-
-/** Of the threads' marks that {@link ALL_THREADS} covers, this many are kept for read receipts. */
-const COVERED_MARKS_MAX = 64;
+/** What the user's devices tell each other: the read marks, and how far each author's pending messages are read. */
+export type SyncedMarks = Pick<GroupSettings, 'readPending'> & ReadMarks;
 
 type Reader = Pick<SessionContext, 'groupSettings' | 'lastStatus'>;
 
@@ -29,35 +38,14 @@ export function mutedTopicsOf({ groupSettings, lastStatus }: Reader): readonly T
   return muted.filter((topic) => announcing?.includes(topic) !== true);
 }
 
-/** The marks of topics and threads, with one for each of {@link laggingTopicsOf}. */
-export function marksWithMuted(reader: Reader): TopicReads {
-  return highest(reader.groupSettings?.readIn ?? {}, mutedSinceIn(reader));
-}
-
-/** The topics for which `readTo` does not speak: the muted ones, and those that the user has not opened since they were muted. */
-export function laggingTopicsOf(reader: Reader): readonly TopicId[] {
-  return Object.keys(mutedSinceIn(reader));
-}
-
-function mutedSinceIn(reader: Reader): TopicReads {
-  const { mutedSince = {}, readTo = null } = reader.groupSettings ?? {};
-  if (readTo === null) return {};
-  return {
-    ...Object.fromEntries(mutedTopicsOf(reader).map((topic) => [topic, readTo])),
-    ...mutedSince,
-  };
-}
-
-/** Merges two sets of read marks, keeping the higher mark of each key. Message ids are ordered by their authors' times. */
-export function highest<Mark extends Seq | MessageId>(
-  known: Readonly<Record<string, Mark>>,
-  others: Readonly<Record<string, Mark>> = {},
-): Record<string, Mark> {
-  const isHigher = ([key, mark]: [string, Mark]): boolean => {
-    const before = known[key];
-    return before === undefined || mark > before;
-  };
-  return { ...known, ...Object.fromEntries(Object.entries(others).filter(isHigher)) };
+/** The user's marks. In those that 72161344e has stored, `readTo` holds for all topics but the muted ones, which stay at `mutedSince`. */
+export function readMarksOf(reader: Reader): ReadMarks {
+  const { mutedSince = {}, readIn = {} } = reader.groupSettings ?? {};
+  const readTo = reader.groupSettings?.readTo ?? 0;
+  if (FLOOR in readIn) return { readTo, readIn };
+  const behind = mutedTopicsOf(reader).map((topic) => [topic, mutedSince[topic] ?? readTo]);
+  const marks = { readTo, readIn: Object.fromEntries(behind) };
+  return mergedMarks(upgradedMarks(marks, reader.lastStatus?.topics), { readTo, readIn });
 }
 
 /**
@@ -84,104 +72,127 @@ export class ReadState {
     return this.#context.attempt?.isOpen === false;
   }
 
-  markRead({ seq, topic }: GroupArgs<'markRead'>): null {
-    if (this.#isRendererStale) return null;
-    if (topic !== undefined) {
-      void this.#markReadIn(topic, seq);
+  /** Null until the user has viewed the group, here or on another device. */
+  get marks(): ReadMarks | null {
+    const { groupSettings, lastStatus, peerHandle } = this.#context;
+    if (groupSettings === null || (groupSettings.readTo ?? groupSettings.readIn) === undefined)
       return null;
-    }
-    this.#keepMutedUnread();
-    this.#context.conversation?.unread.markRead(seq);
-    const { conversation } = this.#context;
-    const readTo = Math.max(seq, this.#context.groupSettings?.readTo ?? 0);
-    const marks = marksFor(conversation?.unread.withoutAside(conversation.pending) ?? [], seq);
-    const storedPending = this.#context.groupSettings?.readPending;
-    const readPending = Object.keys(marks).length === 0 ? undefined : marks;
-    const hasOutlivedCut =
-      this.#context.groupSettings?.readBeforeCut !== undefined &&
-      this.#context.conversation?.pending.length === 0 &&
-      seq >= (this.#context.lastStatus?.commit ?? Infinity);
-    this.#context.updateSettingsLater({
-      readTo,
-      ...((readPending ?? storedPending) && { readPending }),
-      ...(hasOutlivedCut && { readBeforeCut: undefined }),
-    });
-    this.#onRead();
+    // Messages are counted before the first status event.
+    const isUpgraded = groupSettings.readIn?.[FLOOR] !== undefined;
+    const status = lastStatus ?? (isUpgraded ? null : peerHandle?.status()) ?? null;
+    return readMarksOf({ groupSettings, lastStatus: status });
+  }
+
+  get readIds(): readonly MessageId[] {
+    const { readAside = [], readIds = readAside } = this.#context.groupSettings ?? {};
+    return readIds;
+  }
+
+  get topics(): TopicReadState {
+    const { lastStatus } = this.#context;
+    return {
+      topics: lastStatus?.topics?.map(({ id }) => id) ?? [],
+      muted: mutedTopicsOf(this.#context),
+      announcements: announcementScopeOf(lastStatus),
+    };
+  }
+
+  markRead(seen: GroupArgs<'markRead'>): null {
+    this.#markListRead(seen, this.#context.conversation?.pending ?? []);
     return null;
   }
 
-  async markPartlyRead({ pending, seq }: GroupArgs<'markPartlyRead'>): Promise<number | null> {
+  async markPartlyRead({ pending, ...seen }: GroupArgs<'markPartlyRead'>): Promise<number | null> {
     const conversation = this.#context.conversation;
     if (conversation === null || this.#isRendererStale) return null;
     const end = conversation.pending.findIndex(({ id }) => id === pending) + 1;
-    const readPending = marksFor(
-      conversation.unread.withoutAside(conversation.pending.slice(0, end)),
-      seq,
-    );
-    if (this.raise({ readTo: seq, readPending })) this.#onRead();
+    this.#markListRead(seen, conversation.pending.slice(0, end));
     await conversation.unread.recount();
-    const unread = conversation.unread.inView;
-    return unread && unread.count + (unread.pending?.length ?? 0);
+    return conversation.unread.countInView;
+  }
+
+  /** `pending` has the pending messages down to the end of the screen, in all places. */
+  #markListRead(
+    { seq, shown, topic }: GroupArgs<'markRead'>,
+    pending: readonly PendingMessage[],
+  ): void {
+    const places = topic === undefined ? placesInAllTopics(this.topics) : [topic];
+    const marks = shown ?? Object.fromEntries(places.map((place) => [place, seq]));
+    const rows = new Map(this.#context.conversation?.pendingRows.map((row) => [row.id, row]));
+    const isShown = ({ id, payload }: PendingMessage): boolean => {
+      const row = rows.get(id);
+      if (row === undefined) return payload.kind !== 'call' || topic === undefined;
+      return (marks[placeKeyOf(row)] ?? -1) >= seq;
+    };
+    this.#markShown(
+      marks,
+      pending.filter(isShown).map(({ id }) => id),
+    );
   }
 
   markThreadRead({ pending, seq, thread }: GroupArgs<'markThreadRead'>): null {
-    if (!this.#isRendererStale) this.#markAsideRead({ [threadMarkKey(thread)]: seq }, pending);
+    this.#markShown({ [threadPlace(thread)]: seq }, pending);
     return null;
   }
 
   /** Marks everything as read, also in threads and muted topics. */
   markAllRead(): void {
     const { conversation } = this.#context;
-    if (conversation === null || this.#isRendererStale) return;
-    const { seq } = conversation.allTopics;
-    const inView = new Set(conversation.unread.withoutAside(conversation.pending));
-    const hasAnswers = conversation.unread.aside.some(({ thread }) => thread !== undefined);
-    const keys = [...mutedTopicsOf(this.#context), ...(hasAnswers ? [ALL_THREADS] : [])];
-    this.#markAsideRead(
-      Object.fromEntries(keys.map((key) => [key, seq])),
-      conversation.pending.flatMap((message) => (inView.has(message) ? [] : message.id)),
+    if (conversation === null) return;
+    this.#markShown(
+      { [FLOOR]: conversation.allTopics.seq },
+      conversation.pending.map(({ id }) => id),
     );
-    this.#endLag(laggingTopicsOf(this.#context));
-    this.markRead({ seq });
   }
 
-  /** Stores that no answer up to `seq` is unread, so that neither the counts nor the marks grow with the number of threads. */
-  trackThreadsRead(seq: Seq): void {
-    const { readIn = {} } = this.#context.groupSettings ?? {};
-    if (seq <= (readIn[ALL_THREADS] ?? 0) || this.#isRendererStale) return;
-    const marks = Object.entries(readIn).toSorted((a, b) => b[1] - a[1]);
-    const covered = marks.filter(([key, to]) => isThreadMarkKey(key) && to <= seq);
-    const dropped = new Set(covered.slice(COVERED_MARKS_MAX));
-    const kept = Object.fromEntries(marks.filter((mark) => !dropped.has(mark)));
-    this.#context.updateSettingsLater({ readIn: { ...kept, [ALL_THREADS]: seq } });
-  }
-
-  #markAsideRead(marks: TopicReads, pending: readonly MessageId[]): void {
-    const { readAside = [], readIn = {} } = this.#context.groupSettings ?? {};
-    const raised = {
-      readIn: highest(readIn, marks),
-      readAside: [...new Set([...readAside, ...pending])].slice(-UNREAD_MAX),
-    };
-    if (isDeepEqual(raised, { readIn, readAside })) return;
-    this.#context.updateSettingsLater(raised);
-    this.#context.conversation?.unread.recountSoon();
+  /** Every reading on this device ends here. */
+  #markShown(shown: PlaceMarks, pending: readonly MessageId[]): void {
+    if (this.#isRendererStale) return;
+    const { conversation, groupSettings } = this.#context;
+    const before = this.marks ?? marksIn({ [FLOOR]: conversation?.unread.firstFloor ?? 0 });
+    const marks = mergedMarks(before, marksIn(shown));
+    const read = conversation?.unread.markPendingRead(pending) ?? [];
+    const byAuthor = marksFor(read, marks.readTo);
+    const readPending = Object.keys(byAuthor).length === 0 ? undefined : byAuthor;
+    const covered = new Set(
+      read.flatMap(({ author, id }) => (id <= (byAuthor[author] ?? '') ? id : [])),
+    );
+    const readIds = new Set([...this.readIds, ...pending.filter((id) => !covered.has(id))]);
+    if (readPending ?? groupSettings?.readPending)
+      this.#context.updateSettingsLater({ readPending });
+    this.#store(marks, [...readIds].slice(-UNREAD_MAX));
+    const hasOutlivedCut =
+      groupSettings?.readBeforeCut !== undefined &&
+      conversation?.pending.length === 0 &&
+      conversation.unread.unreadAfterSeqIn() >= (this.#context.lastStatus?.commit ?? Infinity);
+    if (hasOutlivedCut) this.#context.updateSettingsLater({ readBeforeCut: undefined });
+    conversation?.unread.recountSoon();
     this.#onRead();
   }
 
-  /** Call before `readTo` is raised. */
-  #keepMutedUnread(): void {
-    const mutedSince = mutedSinceIn(this.#context);
-    if (!isDeepEqual(mutedSince, this.#context.groupSettings?.mutedSince ?? {}))
-      this.#context.updateSettingsLater({ mutedSince });
+  /** Stores marks that have risen by themselves. Returns whether a place's mark has. */
+  settle({ covered, marks }: SettledMarks): boolean {
+    const before = this.marks;
+    if (before === null || this.#isRendererStale || this.#context.lastStatus === null) return false;
+    const needless = new Set(covered);
+    this.#store(
+      mergedMarks(before, marks),
+      this.readIds.filter((id) => !needless.has(id)),
+    );
+    return marksAbove(marks, before).some(([place]) => place !== FLOOR);
   }
 
-  /** Lets `readTo` speak for those of these topics that are not muted. Call it when they have nothing unread. */
-  #endLag(topics: readonly TopicId[]): void {
-    const muted = mutedTopicsOf(this.#context);
-    const marks = Object.entries(this.#context.groupSettings?.mutedSince ?? {});
-    const kept = marks.filter(([topic]) => muted.includes(topic) || !topics.includes(topic));
-    if (kept.length < marks.length)
-      this.#context.updateSettingsLater({ mutedSince: Object.fromEntries(kept) });
+  #store({ readIn, readTo }: ReadMarks, readIds = this.readIds): void {
+    const stored = this.#context.groupSettings;
+    if (isDeepEqual([readTo, readIn, readIds], [stored?.readTo, stored?.readIn, stored?.readIds]))
+      return;
+    this.#context.updateSettingsLater({
+      readTo,
+      readIn,
+      readIds: [...readIds],
+      mutedSince: undefined,
+      readAside: undefined,
+    });
   }
 
   markGreetingsRead({ until }: GroupArgs<'markGreetingsRead'>): null {
@@ -193,23 +204,21 @@ export class ReadState {
   }
 
   /** Merges read marks, such as those of another device; the higher mark wins. False if nothing has changed. */
-  raise(marks: ReadMarks): boolean {
-    const stored = this.#context.groupSettings;
+  raise({ readPending: others, ...received }: SyncedMarks): boolean {
+    const { conversation, groupSettings: stored, lastStatus } = this.#context;
     if (stored === null) return false;
-    const known = {
-      readTo: stored.readTo ?? 0,
-      readIn: stored.readIn ?? {},
-      readPending: stored.readPending ?? {},
-    };
-    const raised = {
-      readTo: Math.max(known.readTo, marks.readTo),
-      readIn: highest(known.readIn, marks.readIn),
-      readPending: highest(known.readPending, marks.readPending),
-    };
-    if (isDeepEqual(known, raised)) return false;
-    this.#keepMutedUnread();
-    this.#context.updateSettingsLater(raised);
-    this.#context.conversation?.unread.raiseMarks(raised.readTo, raised.readPending);
+    const known = this.marks ?? { readTo: 0 };
+    const marks = upgradedMarks(
+      received,
+      (lastStatus ?? this.#context.peerHandle?.status())?.topics,
+    );
+    const readPending = highest(stored.readPending ?? {}, others);
+    if (marksAbove(marks, known).length === 0 && isDeepEqual(readPending, stored.readPending ?? {}))
+      return false;
+    this.#store(mergedMarks(known, marks));
+    this.#context.updateSettingsLater({ readPending });
+    conversation?.unread.applyPendingMarks(readPending);
+    conversation?.unread.recountSoon();
     return true;
   }
 
@@ -221,54 +230,18 @@ export class ReadState {
     this.#context.updateSettingsLater({ lastSentElsewhere: { sentAt, seq } });
   }
 
-  /** Reading the last unread topic marks the view of all topics as read. */
-  async #markReadIn(topic: TopicId, seq: Seq): Promise<void> {
-    const conversation = this.#context.conversation;
-    if (conversation === null) return;
-    this.#context.updateSettingsLater({
-      readIn: { ...this.#context.groupSettings?.readIn, [topic]: seq },
-    });
-    this.#endLag([topic]);
-    const muted = mutedTopicsOf(this.#context);
-    const isInTopic = ({ payload, topic: its }: PendingMessage): boolean =>
-      its === topic && !('isThreadOnly' in payload);
-    if (muted.includes(topic))
-      this.#markAsideRead(
-        {},
-        conversation.pending.filter(isInTopic).map(({ id }) => id),
-      );
-    else conversation.unread.markReadIn(topic);
-    this.#onRead();
-    await conversation.unread.recount();
-    const { aside, byTopic, total } = conversation.unread;
-    const isAllRead =
-      total.count === aside.length && Object.keys(byTopic).every((other) => muted.includes(other));
-    if (isAllRead && conversation === this.#context.conversation) this.markRead({ seq });
-  }
-
   async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
-    const hasUnread = this.#context.conversation?.unread.byTopic[topic] !== undefined;
     this.#context.settingsStore.muteTopic(this.#context.ref, topic, isMuted);
-    if (!hasUnread) this.#endLag([topic]);
     await this.#context.conversation?.applyMutes();
     return null;
   }
 
   /** After a fork at `after`, later sequence numbers belong to new messages, so no read mark may lie beyond it. */
   rewindTo(after: Seq): void {
-    const {
-      lastSentElsewhere,
-      mutedSince,
-      readIn,
-      readTo = null,
-    } = this.#context.groupSettings ?? {};
+    const { lastSentElsewhere } = this.#context.groupSettings ?? {};
     if (lastSentElsewhere !== undefined && lastSentElsewhere.seq > after)
       this.trackSentElsewhere({ ...lastSentElsewhere, seq: after });
-    if (readTo !== null && readTo > after) this.#context.updateSettingsLater({ readTo: after });
-    const capped = (marks: TopicReads): TopicReads =>
-      Object.fromEntries(Object.entries(marks).map(([key, seq]) => [key, Math.min(seq, after)]));
-    if (readIn !== undefined) this.#context.updateSettingsLater({ readIn: capped(readIn) });
-    if (mutedSince !== undefined)
-      this.#context.updateSettingsLater({ mutedSince: capped(mutedSince) });
+    const { marks } = this;
+    if (marks !== null) this.#store(marksCappedAt(marks, after));
   }
 }

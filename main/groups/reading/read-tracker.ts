@@ -1,13 +1,12 @@
 /** Tracks the user's reading in one group, on any device, and reports it to the members, the user's other devices and the notifier. */
-import { announcementScopeOf } from '../../../shared/announcements.ts';
-import type { Seq } from '../../../shared/model.ts';
 import type { Entry } from '../../../shared/protocol/types.ts';
 import { wallNow } from '../../util/clock.ts';
+import type { SettledMarks } from '../../view/view-messages.ts';
 import type { StoredReadState } from '../conversation/unread-counter.ts';
 import type { Notifier } from '../notifier.ts';
 import type { SessionContext } from '../session-context.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';
-import { marksWithMuted, mutedTopicsOf, ReadState } from './read-state.ts';
+import { ReadState } from './read-state.ts';
 import { ReadReceiptSender } from './read-receipt-sender.ts';
 
 export class ReadTracker {
@@ -28,9 +27,11 @@ export class ReadTracker {
     this.sync = new ReadMarkSync(context, {
       raise: (marks) => this.state.raise(marks),
       onReadElsewhere: (unread) => {
-        const aside = context.conversation?.unread.aside.length ?? 0;
         if (unread === 0) notifier.onRead(context.ref, 'elsewhere');
-        context.emit({ kind: 'read-elsewhere', payload: unread - aside });
+        context.emit({
+          kind: 'read-elsewhere',
+          payload: context.conversation?.unread.countInView ?? 0,
+        });
       },
     });
   }
@@ -38,24 +39,19 @@ export class ReadTracker {
   /** The stored read marks, from which a new `Conversation` counts unread messages. */
   storedState(): StoredReadState {
     const context = this.#context;
-    const { activeAt, readPending, readTo = null } = context.groupSettings ?? {};
+    const { activeAt, readPending } = context.groupSettings ?? {};
     return {
       activeAt,
       readPending,
-      readTo,
+      marks: () => this.state.marks,
       readAsGuestUntil: context.readAsGuestUntil,
       readBeforeCut: () => context.groupSettings?.readBeforeCut,
-      readAside: () => context.groupSettings?.readAside ?? [],
+      readIds: () => this.state.readIds,
       blocked: () => context.groupSettings?.blocked ?? [],
       joinedAt: () => context.groupSettings?.joinedAt ?? wallNow(),
       sentElsewhere: () => context.groupSettings?.lastSentElsewhere,
       isSentElsewhere: (message) => this.sync.isSentElsewhere(message),
-      topics: () => {
-        const muted = mutedTopicsOf(context);
-        const readIn = marksWithMuted(context);
-        const topics = context.lastStatus?.topics?.map(({ id }) => id) ?? [];
-        return { topics, readIn, muted, announcements: announcementScopeOf(context.lastStatus) };
-      },
+      topics: () => this.state.topics,
     };
   }
 
@@ -66,8 +62,12 @@ export class ReadTracker {
   }
 
   /** The conversation has counted its unread messages. */
-  onCounted(threadsReadTo: Seq): void {
-    this.state.trackThreadsRead(threadsReadTo);
+  onCounted(settled: SettledMarks | null): void {
+    if (settled !== null) {
+      const hasRisen = this.state.settle(settled);
+      if (hasRisen && !this.sync.wasLastReadElsewhere) this.receipts.sendSoon();
+      this.sync.onSettled();
+    }
     this.sync.onCounted(() => this.#context.conversation?.unread.total.count ?? 0);
     this.#context.onCardChanged();
   }

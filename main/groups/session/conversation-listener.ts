@@ -68,9 +68,9 @@ export function createConversationListener(
         notifier.onMessageRemoved(ref, id);
       groupListPreferences.onActivity(context.conversation?.newest ?? null);
     },
-    onCounted: (unread) => {
+    onCounted: (unread, settled) => {
       notify(unread);
-      readTracker.onCounted(unread.threadsReadTo);
+      if (attempt === context.attempt) readTracker.onCounted(settled);
       tellSeatNews();
     },
     onListNotice,

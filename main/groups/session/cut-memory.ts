@@ -5,12 +5,12 @@
 import { titleOfOccurrence } from '../../../shared/i18n/event-text.ts';
 import type { ListNotice } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import { highest } from '../../../shared/read-marks.ts';
 import { isCurrentList } from '../../../shared/view/events.ts';
 import type { Row } from '../../../shared/view/row.ts';
 import { seatedIn } from '../../../shared/view/seats.ts';
 import { listAt, pickedListsOf } from '../../../shared/view/series.ts';
 import { wallNow } from '../../util/clock.ts';
-import { highest } from '../reading/read-state.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 
@@ -26,8 +26,9 @@ export async function rememberBeforeCut(
 ): Promise<void> {
   const { conversation } = context;
   if (conversation === null) return;
+  const upTo = Math.min(context.groupSettings?.readTo ?? 0, conversation.unread.allTopicsReadTo);
   const [read, open] = await Promise.all([
-    conversation.query({ kind: 'newest-by-author', upTo: context.groupSettings?.readTo ?? 0 }),
+    conversation.query({ kind: 'newest-by-author', upTo }),
     conversation.query({ kind: 'lists', limit: LISTS_MAX }),
   ]);
   const lists = await conversation.query({ kind: 'find', ids: open.map(({ id }) => id) });

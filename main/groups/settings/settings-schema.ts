@@ -164,16 +164,16 @@ export const cachesSchema = v.object({
   openedAt: number,
   /** The time of its latest message, milliseconds since 1970. */
   activeAt: number,
-  /** The last seq that the user has read; null before the first view. */
+  /** With `readIn`, the user's read marks (shared/read-marks.ts). Null before the first view. */
   readTo: v.nullable(v.pipe(v.number(), v.integer(), v.minValue(0))),
   /** The topic shown last; missing for the view of all topics. */
   topic: v.optional(topic),
-  /** Read marks of the topics and threads that the user has read separately (shared/protocol/topic-reads.ts). */
   readIn: v.optional(v.record(topic, number)),
-  /** For each muted topic, `readTo` before the user first read on without that topic. */
+  /** Only 72161344e writes these two. `readMarksOf` and `ReadState` convert them. */
   mutedSince: v.optional(v.record(topic, number)),
-  /** The newest messages in threads and muted topics that the user has read while they were not final. */
   readAside: v.optional(v.array(v.string())),
+  /** The newest messages that the user has read while they were not final, and that `readPending` does not cover. */
+  readIds: v.optional(v.array(v.string())),
   /** For each author, the newest message that the user has read while it was not final. */
   readPending: v.optional(v.record(v.string(), v.string())),
   /** For each author, the newest message that the user had read before the log was cut; until they have read to the end again. */

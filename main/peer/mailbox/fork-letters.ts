@@ -3,6 +3,7 @@ import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import type { Seq } from '../../../shared/model.ts';
 import { bytesEqual, messageOf } from '../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
+import { marksCappedAt } from '../../../shared/read-marks.ts';
 import { supersedes } from '../../../shared/recovery/forks.ts';
 import {
   FORK_ORDER,
@@ -53,6 +54,7 @@ export function reachesForkPoint({ segment }: Letter, { sharedTo }: OtherFork): 
 export function acrossFork(mail: ReceivedLetter, { sharedTo }: OtherFork): ReceivedLetter {
   const { letter } = mail;
   const { commit, coveredTo, readTo } = letter.receipt;
+  const { readIn: topicReads } = marksCappedAt({ readTo, readIn: letter.topicReads }, sharedTo);
   const receipt = {
     ...letter.receipt,
     commit: Math.min(commit, sharedTo),
@@ -62,6 +64,6 @@ export function acrossFork(mail: ReceivedLetter, { sharedTo }: OtherFork): Recei
   const messages = recordsIn(letter).map(messageOf);
   return {
     ...mail,
-    letter: { ...letter, receipt, messages, segment: null, checkpoints: [], topicReads: undefined },
+    letter: { ...letter, receipt, messages, segment: null, checkpoints: [], topicReads },
   };
 }

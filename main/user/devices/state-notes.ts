@@ -3,13 +3,21 @@
  * every member's disk, so read marks are written only when this device sleeps or quits, or after a delay of hours.
  */
 import type { PeerKey } from '../../../shared/model.ts';
-import { ALL_THREADS, isThreadMarkKey } from '../../../shared/thread-marks.ts';
+import {
+  marksAbove,
+  marksCappedAt,
+  newestMarks,
+  upgradedMarks,
+} from '../../../shared/read-marks.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import { marksWithMuted, type ReadMarks } from '../../groups/reading/read-state.ts';
+import { readMarksOf, type SyncedMarks } from '../../groups/reading/read-state.ts';
 import { type ParsedNote, writeNote } from '../common/note-bus.ts';
 import { isValidDeviceProof, signDeviceProof } from './device-key.ts';
 import type { DeviceProof, DeviceNote } from './device-note.ts';
 import { type DeviceContext, isDeviceLive, type SyncedGroup } from './synced-groups.ts';
+
+/** A note or an offer has this many marks besides the floor. */
+const NOTE_MARKS_MAX = 500;
 
 type StateNote = Extract<DeviceNote, { kind: 'state' }>;
 
@@ -21,17 +29,14 @@ export function ownDeviceProofIn(
   return signDeviceProof(deps.deviceStore.data.secret, settings.origin, status.key);
 }
 
-export function readMarksIn({ session, settings: stored, status }: SyncedGroup): ReadMarks {
+export function readMarksIn({ session, settings: stored, status }: SyncedGroup): SyncedMarks {
   const settings = session.settings ?? stored;
-  const { muted = [], readPending } = settings;
-  const readIn = marksWithMuted({ groupSettings: settings, lastStatus: status });
-  const readTo = settings.readTo ?? 0;
-  const ahead = Object.entries(readIn).filter(([key, seq]) =>
-    isThreadMarkKey(key) ? seq >= (readIn[ALL_THREADS] ?? 0) : seq > readTo || muted.includes(key),
-  );
+  const { readPending } = settings;
+  const marks = readMarksOf({ groupSettings: settings, lastStatus: status });
+  // Without anything read, the marks equal those that a new `syncState` takes as told.
+  const isEmpty = marksAbove(marks, { readTo: 0 }).length === 0;
   return {
-    readTo,
-    ...(ahead.length > 0 && { readIn: Object.fromEntries(ahead) }),
+    ...(isEmpty ? { readTo: 0 } : newestMarks(marks, NOTE_MARKS_MAX)),
     ...(readPending && { readPending }),
   };
 }
@@ -44,11 +49,12 @@ export function hasUnsentReadMarks(membership: SyncedGroup): boolean {
   const { session, settings, siblings, syncState, status } = membership;
   if (siblings.length === 0) return false;
   const marks = readMarksIn(membership);
-  // The marks of threads advance only over answers.
-  const hasReadThreads = Object.entries(marks.readIn ?? {}).some(
-    ([key, seq]) => isThreadMarkKey(key) && seq > (syncState.told.marks.readIn?.[key] ?? 0),
-  );
-  if (settings.activeAt === syncState.told.activeAt && !hasReadThreads) return false;
+  // `activeAt` ignores threads and muted topics.
+  const rows = session.openGroup?.conversation.allTopics.rows ?? [];
+  const toLastText = marksCappedAt(marks, rows.findLast(({ kind }) => kind === 'text')?.seq ?? 0);
+  const toldMarks = upgradedMarks(syncState.told.marks, status.topics);
+  const hasReadFurther = marksAbove(toLastText, toldMarks).length > 0;
+  if (settings.activeAt === syncState.told.activeAt && !hasReadFurther) return false;
   const areAllInSync =
     status.pendingCount === 0 && siblings.every(({ key }) => isDeviceLive(status, key));
   if ((areAllInSync || session.readTracker.sync.wasLastReadElsewhere) && session.isAllRead)
@@ -114,8 +120,8 @@ export function applyStateNote(
     const linkedAt = known === undefined ? note.device.linkedAt : known.linkedAt;
     deps.deviceStore.putDevice({ ...known, ...note.device, linkedAt });
   }
-  // Cap the read mark at the note's own seq, because a mark from before a fork may lie beyond it.
-  const readTo = Math.min(note.marks.readTo, seq ?? Infinity);
-  membership.session.readTracker.sync.adopt({ ...note.marks, readTo });
+  // Cap the read marks at the note's own seq, because a mark from before a fork may lie beyond it.
+  const capped = marksCappedAt(note.marks, seq ?? Infinity);
+  membership.session.readTracker.sync.adopt({ ...note.marks, ...capped });
   void membership.session.recountUnread();
 }

@@ -40,6 +40,7 @@ function openList() {
     list.update(content);
   }
   const list = new ListController(scroller, content, {
+    trackScreen: () => undefined,
     setRange,
     setState: vi.fn(),
     isTyping: () => false,

@@ -60,6 +60,7 @@ export interface ScrollState {
 interface ListOwner {
   readonly setRange: (range: RowRange) => void;
   readonly setState: (state: ScrollState) => void;
+  readonly trackScreen: (range: RowRange, isScrolling: boolean) => void;
   readonly isTyping: () => boolean;
 }
 
@@ -337,8 +338,15 @@ export class ListController {
   #report(): void {
     const { boxes, height, top } = this.#layout;
     const [atEnd, isMoving] = [this.#atEnd, this.#motion !== 'rest'];
-    const last = atEnd || isMoving ? null : boxes.findLast(({ bottom }) => bottom <= top + height);
-    const state = { atEnd, isMoving, lastSeen: last?.rowIndex ?? null };
+    const last = atEnd ? boxes.at(-1) : boxes.findLast(({ bottom }) => bottom <= top + height);
+    const first = boxes.find(({ bottom }) => bottom > top);
+    const range = { from: first?.rowIndex ?? 1, to: (first && last?.rowIndex) ?? 0 };
+    this.#owner.trackScreen(range, isMoving && this.#target === null);
+    const state = {
+      atEnd,
+      isMoving,
+      lastSeen: atEnd || isMoving ? null : (last?.rowIndex ?? null),
+    };
     if (!shallow(state, this.#reported)) this.#owner.setState(state);
     this.#reported = state;
   }

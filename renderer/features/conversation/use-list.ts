@@ -54,6 +54,7 @@ export function useList(source: ListSource): List {
   const controller = useRef<ListController>(null);
   const isTyping = useRecentKeystroke();
   const { positions } = useListMemory();
+  const { trackScreen } = useActions();
   const group = useChat(({ app }) => app.selected);
   const [place] = useState(`${group} ${conversation.thread ?? conversation.topic}`);
   const [start] = useState(() =>
@@ -75,10 +76,10 @@ export function useList(source: ListSource): List {
   useLayoutEffect(() => {
     if (scroller.current === null) return;
     const content = { range, total, missed };
-    const owner = { setRange, setState, isTyping };
+    const owner = { setRange, setState, trackScreen, isTyping };
     controller.current ??= new ListController(scroller.current, content, owner, start);
     controller.current.update(content);
-  }, [isTyping, missed, range, setRange, start, total]);
+  }, [isTyping, missed, range, setRange, start, total, trackScreen]);
   useLayoutEffect(() => {
     // A list that remounts in place must find no position: its rows may be renumbered.
     positions.delete(place);

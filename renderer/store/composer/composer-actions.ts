@@ -13,7 +13,7 @@ import type { DraftAttachments } from '../files/draft-attachments.ts';
 import type { SendOrder } from '../files/send-order.ts';
 import { draftArgsOf, type Place } from './place.ts';
 import type { PlaceSwitcher } from './place-switcher.ts';
-import { reportReadByWriting } from '../read-mark.ts';
+import type { ReadReporter } from '../read-mark.ts';
 import type { IpcRequests } from '../requests.ts';
 import type { StateStore } from '../state-store.ts';
 import type { TapJournal } from '../tap-journal.ts';
@@ -44,6 +44,7 @@ interface ComposerDeps {
   readonly store: StateStore;
   readonly drafts: Drafts;
   readonly files: Pick<DraftAttachments, 'sendFiles' | 'unsentAt'>;
+  readonly reading: Pick<ReadReporter, 'reportWriting'>;
   readonly sendOrder: SendOrder;
   readonly switcher: Pick<PlaceSwitcher, 'writeToPerson'>;
 }
@@ -130,7 +131,7 @@ async function sendDraft(
 
 /** Resolves to whether the text was accepted. */
 async function submitText(
-  { drafts, journal, requests, sendOrder, store, switcher }: ComposerDeps,
+  { drafts, journal, reading, requests, sendOrder, store, switcher }: ComposerDeps,
   place: Place,
   message: { readonly text: string; readonly replyTo: MessageId | null },
   preview: LinkPreview | null,
@@ -139,7 +140,7 @@ async function submitText(
   const { isAlsoSent, text: typed } = drafts.at(place);
   if (person !== undefined) return switcher.writeToPerson(place, message.text, typed);
   const state = store.getState();
-  reportReadByWriting(requests, state, place);
+  reading.reportWriting(place);
   // `SendOrder` shows a text that waits for a file, and restores it if it is refused: the wait may outlast this window.
   const batch = sendOrder.lastBatchIn(group);
   const hide = batch === undefined ? drafts.showSubmitted(place, typed) : null;

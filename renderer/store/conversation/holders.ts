@@ -2,9 +2,9 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { isFormerMember, type PeerKey, type PersonKey } from '../../../shared/model.ts';
 import { personOf } from '../../../shared/persons.ts';
-import { threadMarkKey } from '../../../shared/thread-marks.ts';
+import { isRead } from '../../../shared/read-marks.ts';
 import type { ChatState } from '../chat-state.ts';
-import { authorName, isSelfPerson, readMarkOf } from '../selectors.ts';
+import { authorName, isSelfPerson, readMarksBy } from '../selectors.ts';
 import type { ShownMessage } from './rows.ts';
 import type { FileState, PeerStatus } from '../../../shared/status/peer.ts';
 import { humansOf } from '../../../shared/mailbox/server-member.ts';
@@ -93,19 +93,12 @@ export function recipientsOf(status: PeerStatus | null): readonly PersonKey[] {
 /** The persons whose read receipt covers a message, except its author and the user. */
 export function readersOf(
   { deliveries, presence, status }: Pick<ChatState, 'deliveries' | 'presence' | 'status'>,
-  {
-    author,
-    id,
-    isMoved,
-    seq,
-    staysInThread,
-    threadRoot = '',
-    topic,
-  }: Pick<
+  message: Pick<
     ShownMessage,
-    'author' | 'id' | 'isMoved' | 'seq' | 'staysInThread' | 'threadRoot' | 'topic'
+    'author' | 'id' | 'movedAt' | 'seq' | 'staysInThread' | 'threadRoot' | 'topic'
   >,
 ): readonly PersonKey[] {
+  const { author, id, seq, staysInThread, topic } = message;
   // Only its thread's mark covers an answer that stays there.
   const marks =
     isSelfPerson(status, author) && !staysInThread ? Object.entries(presence.readOwnTo ?? {}) : [];
@@ -113,17 +106,17 @@ export function readersOf(
     ? holdersOf({ deliveries, presence, status }, { author, id, seq }).storedBy
     : [];
   // Ids sort by time, so a receipt for `last` also covers the lower ids that the reader has. One from another device, or from before a restore, may be late.
-  // Not so in a topic for which the reader has a mark of its own, such as a muted one.
+  // A final message may be unread in another topic.
   const coversLower = (key: string): boolean =>
-    storedBy.includes(key) && presence.readIn?.[key]?.[topic ?? ''] === undefined;
+    storedBy.includes(key) && (seq === null || status?.topics?.[0] === undefined);
   const readersByMessageId = marks.flatMap(([key, last]) =>
     id === last || (id < last && coversLower(key)) ? personOf(key, status?.members ?? []) : [],
   );
-  // A moved message may have come into its topic after the person has read there.
-  const inTopic = isMoved ? undefined : topic;
-  const readIn = staysInThread ? threadMarkKey(threadRoot) : inTopic;
   const hasRead = (who: PersonKey): boolean =>
     readersByMessageId.includes(who) ||
-    (seq !== null && readMarkOf({ presence, status }, who, readIn) >= seq);
+    (seq !== null &&
+      readMarksBy({ presence, status }, who, topic).some((read) =>
+        isRead(read, { ...message, seq }),
+      ));
   return recipientsOf(status).filter((who) => who !== author && hasRead(who));
 }

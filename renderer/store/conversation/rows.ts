@@ -75,8 +75,8 @@ export interface ShownMessage {
   /** Of the final answers only: see `replyCountOf` and `repliersOf`. */
   readonly repliers?: readonly PersonKey[] | undefined;
   readonly replyCount?: number | undefined;
-  /** The message was written outside its topic. */
-  readonly isMoved?: boolean;
+  /** See `Row.movedAt`. It is infinite while a move is pending. */
+  readonly movedAt?: Seq | undefined;
   readonly writtenAt: number;
   /** Local arrival time, if that was long after the message was written. */
   readonly arrivedAt?: number | undefined;
@@ -268,7 +268,8 @@ function toShownRow(row: Row, stored: Row): ShownMessage | ShownSystemRow {
     repliers,
     replyCount,
   });
-  return row.isMoved === true || row.topic !== stored.topic ? { ...shown, isMoved: true } : shown;
+  const movedAt = row.topic === stored.topic ? row.movedAt : Infinity;
+  return movedAt === undefined ? shown : { ...shown, movedAt };
 }
 
 function toShownMessage(

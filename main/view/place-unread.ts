@@ -1,27 +1,30 @@
-/** Caches the unread count of each topic. A count is dropped when a row of its topic changes, or when the query does in a way that may affect it. */
+/** Caches what is unread in each topic. An entry is dropped when a row of its topic changes, or when the query does in a way that may affect it. */
 import type { SqlDatabase } from '#platform/sql';
-import type { TopicId } from '../../shared/model.ts';
+import type { Seq, TopicId } from '../../shared/model.ts';
+import { FLOOR, NO_TOPIC, type PlaceKey } from '../../shared/read-marks.ts';
 import { type RowIndex, TOPIC_UNREAD_MAX } from '../../shared/view/row.ts';
 import { isDeepEqual } from '../util/deep-equal.ts';
 import type { TopicsTable } from './topics-table.ts';
-import { idsAsJson, type UnreadRows } from './unread.ts';
+import { idsAsJson, readToIn, type UnreadRows } from './unread.ts';
 import type { UnreadQuery } from './view-messages.ts';
 
 interface Counted {
+  /** Capped at {@link TOPIC_UNREAD_MAX}. */
   readonly count: number;
-  readonly readTo: number | undefined;
+  /** The seq of the oldest unread message; infinite if there is none. */
+  readonly oldest: Seq;
+  readonly readTo: Seq;
   readonly shifts: number;
-  readonly isMuted: boolean;
 }
 
-export class TopicUnreadCounts {
+export class PlaceUnreadCounts {
   readonly #sql: ReturnType<typeof prepare>;
   readonly #unread: UnreadRows;
-  readonly #topics: Pick<TopicsTable, 'shiftsIn'>;
-  readonly #counted = new Map<TopicId, Counted>();
+  readonly #topics: Pick<TopicsTable, 'all' | 'shiftsIn'>;
+  readonly #counted = new Map<PlaceKey, Counted>();
   #query: UnreadQuery | null = null;
 
-  constructor(db: SqlDatabase, unread: UnreadRows, topics: Pick<TopicsTable, 'shiftsIn'>) {
+  constructor(db: SqlDatabase, unread: UnreadRows, topics: Pick<TopicsTable, 'all' | 'shiftsIn'>) {
     this.#sql = prepare(db);
     this.#unread = unread;
     this.#topics = topics;
@@ -32,34 +35,21 @@ export class TopicUnreadCounts {
     if (this.#counted.size > 0) this.#drop(this.#sql.ofRows.all(JSON.stringify(changed), lastOld));
   }
 
-  /** Capped at {@link TOPIC_UNREAD_MAX}. Topics without unread messages are omitted. */
-  of(topics: readonly TopicId[], query: UnreadQuery): Record<TopicId, number> {
+  /** The topics that have unread messages, and the group's own place if it has any. */
+  of(query: UnreadQuery): ReadonlyMap<PlaceKey, Counted> {
     this.#changeQuery(query);
-    const muted = new Set(query.muted);
-    const isCurrent = (topic: TopicId): boolean => {
-      const known = this.#counted.get(topic);
-      return (
-        known?.shifts === this.#topics.shiftsIn(topic) &&
-        known.readTo === query.readIn?.[topic] &&
-        known.isMuted === muted.has(topic)
-      );
-    };
+    // No counter of shifts tells when a row has left that place.
+    this.#counted.delete(NO_TOPIC);
     const find = this.#unread.finderFor(query, TOPIC_UNREAD_MAX);
-    const counts: Record<TopicId, number> = {};
-    for (const topic of topics) {
-      if (!isCurrent(topic)) {
-        const [readTo, shifts] = [query.readIn?.[topic], this.#topics.shiftsIn(topic)];
-        this.#counted.set(topic, {
-          count: find(topic).length,
-          readTo,
-          shifts,
-          isMuted: muted.has(topic),
-        });
-      }
-      const count = this.#counted.get(topic)?.count ?? 0;
-      if (count > 0) counts[topic] = count;
+    for (const place of [NO_TOPIC, ...this.#topics.all]) {
+      const [readTo, shifts] = [readToIn(query, place), this.#topics.shiftsIn(place)];
+      const known = this.#counted.get(place);
+      if (known?.shifts === shifts && known.readTo <= readTo && readTo < known.oldest) continue;
+      const found = find(place);
+      const oldest = found[0]?.[2] ?? Infinity;
+      this.#counted.set(place, { count: found.length, oldest, readTo, shifts });
     }
-    return counts;
+    return new Map([...this.#counted].filter(([, { count }]) => count > 0));
   }
 
   #changeQuery(query: UnreadQuery): void {
@@ -67,13 +57,10 @@ export class TopicUnreadCounts {
     this.#query = query;
     if (
       before === null ||
-      query.after < before.after ||
+      readToIn(query, FLOOR) < readToIn(before, FLOOR) ||
       !isDeepEqual(restOf(before), restOf(query))
     )
       return this.#counted.clear();
-    // A higher read mark leaves a zero as it is.
-    if (query.after > before.after)
-      for (const [topic, { count }] of this.#counted) if (count > 0) this.#counted.delete(topic);
     const [old, now] = [new Set(before.except), new Set(query.except)];
     const changed = [...old, ...now].filter((id) => old.has(id) !== now.has(id));
     this.#drop(this.#sql.ofIds.all(idsAsJson(changed)));
@@ -85,8 +72,8 @@ export class TopicUnreadCounts {
 }
 
 /** The criteria whose change may affect any topic. */
-function restOf(query: UnreadQuery): Partial<UnreadQuery> {
-  return { ...query, after: 0, except: [], muted: [], readIn: {} };
+function restOf({ blocked, readByAuthor, selfPerson, sentAfter, sentElsewhere }: UnreadQuery) {
+  return { blocked, readByAuthor, selfPerson, sentAfter, sentElsewhere };
 }
 
 function prepare(db: SqlDatabase) {

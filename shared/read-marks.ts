@@ -1,0 +1,113 @@
+/**
+ * Which messages a person has read. Every message has one *place*: its thread if it stays there, else its topic, else the group's own place.
+ * A message is read if its seq is at most its place's mark or the *floor*, which holds for all places. Muting plays no part. Pure.
+ */
+import type { MessageId, Seq, TopicId } from './model.ts';
+
+/** A topic's id, a {@link threadPlace} or {@link NO_TOPIC}. */
+export type PlaceKey = string;
+
+export type PlaceMarks = Readonly<Record<PlaceKey, Seq>>;
+
+/** The marks as they are stored and sent. */
+export interface ReadMarks {
+  /** The mark of the group's own place. */
+  readonly readTo: Seq;
+  /** The marks of topics and threads, and the floor under the key {@link FLOOR}. */
+  readonly readIn?: PlaceMarks | undefined;
+}
+
+interface Placed {
+  readonly topic?: TopicId | undefined;
+  readonly threadRoot?: MessageId | undefined;
+  readonly staysInThread?: true | undefined;
+}
+
+/** The group's own place. */
+export const NO_TOPIC: PlaceKey = 'none';
+
+export const THREAD_PREFIX = 'ffff';
+
+export const FLOOR = THREAD_PREFIX.padEnd(16, 'f');
+
+/** Only the marks of 72161344e have this key. Answers up to its seq are not counted, though the user may never have seen them. */
+export const UNCOUNTED_ANSWERS = THREAD_PREFIX.padEnd(16, '0');
+
+/** It is as long as a topic's id, and ends like the id of the thread's root. */
+export function threadPlace(root: MessageId): PlaceKey {
+  return THREAD_PREFIX + root.slice(-12);
+}
+
+export function placeKeyOf({ staysInThread, threadRoot = '', topic }: Placed): PlaceKey {
+  return staysInThread ? threadPlace(threadRoot) : (topic ?? NO_TOPIC);
+}
+
+/** The seq up to which a place is read. For {@link FLOOR} it is the floor. */
+export function markOf({ readIn = {}, readTo = 0 }: Partial<ReadMarks>, place: PlaceKey): Seq {
+  return Math.max(readIn[FLOOR] ?? 0, place === NO_TOPIC ? readTo : (readIn[place] ?? 0));
+}
+
+/** A place's mark covers a moved message only if it covers the move, so a move never marks a message as read. */
+export function isRead(
+  marks: Partial<ReadMarks>,
+  message: Placed & { readonly seq: Seq; readonly movedAt?: Seq | undefined },
+): boolean {
+  const { seq, movedAt = seq } = message;
+  return seq <= markOf(marks, FLOOR) || movedAt <= markOf(marks, placeKeyOf(message));
+}
+
+export function marksIn({ [NO_TOPIC]: readTo = 0, ...readIn }: PlaceMarks): ReadMarks {
+  return { readTo, readIn };
+}
+
+/** Keeps the higher value of each key. Message ids are ordered by their authors' times. */
+export function highest<Mark extends Seq | MessageId>(
+  known: Readonly<Record<string, Mark>>,
+  others: Readonly<Record<string, Mark>> = {},
+): Record<string, Mark> {
+  const isHigher = ([key, mark]: [string, Mark]): boolean => {
+    const before = known[key];
+    return before === undefined || mark > before;
+  };
+  return { ...known, ...Object.fromEntries(Object.entries(others).filter(isHigher)) };
+}
+
+/** Merges by maximum, and drops the marks that the floor covers. */
+export function mergedMarks(one: ReadMarks, other: ReadMarks): ReadMarks {
+  const { [FLOOR]: floor = 0, ...places } = highest(one.readIn ?? {}, other.readIn);
+  const above = Object.entries(places).filter(([, seq]) => seq > floor);
+  return {
+    readTo: Math.max(one.readTo, other.readTo, floor),
+    readIn: { ...Object.fromEntries(above), [FLOOR]: floor },
+  };
+}
+
+/** Those of `marks` that are higher than the `known` ones. */
+export function marksAbove({ readIn, readTo }: ReadMarks, known: ReadMarks): [PlaceKey, Seq][] {
+  const all = Object.entries({ ...readIn, [NO_TOPIC]: readTo });
+  return all.filter(([place, seq]) => seq > markOf(known, place));
+}
+
+export function marksCappedAt({ readIn, readTo }: ReadMarks, max: Seq): ReadMarks {
+  const capped = Object.entries(readIn ?? {}).map(([place, seq]) => [place, Math.min(seq, max)]);
+  return { readTo: Math.min(readTo, max), readIn: readIn && Object.fromEntries(capped) };
+}
+
+/** The floor and the `limit` highest marks. */
+export function newestMarks(marks: ReadMarks, limit: number): ReadMarks {
+  const { [FLOOR]: floor = 0, ...places } = marks.readIn ?? {};
+  const newest = Object.entries(places).toSorted((a, b) => b[1] - a[1]);
+  const readIn = { ...Object.fromEntries(newest.slice(0, limit)), [FLOOR]: floor };
+  return { readTo: marks.readTo, readIn };
+}
+
+/** Marks without a floor come from 72161344e, where `readTo` also holds for each topic that has no mark. */
+export function upgradedMarks(
+  marks: ReadMarks,
+  topics: readonly { readonly id: TopicId }[] = [],
+): ReadMarks {
+  const { readIn, readTo } = marks;
+  if (readIn?.[FLOOR] !== undefined) return { readTo, readIn };
+  const inTopics = Object.fromEntries(topics.map(({ id }) => [id, readTo]));
+  return { readTo, readIn: { ...inTopics, ...readIn, [FLOOR]: 0 } };
+}
