@@ -71,6 +71,17 @@ test('an answer is news only in its thread, and only reading that thread marks i
   expect(await listOf(cleo)).toMatchObject([{ text: '@Cleo too?' }]);
 });
 
+test('a mention in a later answer has a line of its own, and the topic counts both answers', async () => {
+  const [ada, ben] = await open('Ada', 'Ben');
+  await meet('Club', ada, ben);
+  const thread = await say(ada, 'Who drives?', { topic: { name: 'Trip' } });
+  const [{ id: topic }] = ada.status('Club').topics;
+  for (const text of ['I do', '@Ada, and you?'])
+    await say(ben, text, { thread, topic, isThreadOnly: true });
+  expect((await listOf(ada)).map(({ text }) => text)).toEqual(['@Ada, and you?', 'I do']);
+  expect(ada.group('Club').topicUnread.unread).toEqual({ [topic]: 2 });
+});
+
 test('an answer goes to the topic in which its thread is now', async () => {
   const [ada, ben] = await open('Ada', 'Ben');
   await meet('Club', ada, ben);

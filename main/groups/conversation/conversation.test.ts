@@ -170,6 +170,15 @@ test('a new text is never all read, not even before it is counted', async () => 
   expect(conversation.unread.isAllRead).toBe(true);
 });
 
+test('a count that began in the view of all topics is not taken for that of the topic', async () => {
+  const log = story([1], [1, 2], says(7, 2, 'Who comes?'));
+  const conversation = open(log, () => 3, { commit: 3 });
+  await conversation.load([]);
+  void conversation.selectTopic('aa'.repeat(8));
+  await conversation.unread.recount();
+  expect([conversation.shown.topic, conversation.unread.inView.count]).toEqual(['aa'.repeat(8), 0]);
+});
+
 test('a pending answer is unread in a thread of the user alone, and stays read once it is final', async () => {
   const answers = [answersInThread(9, 2, 7, 'Me'), answersInThread(10, 3, 8, 'No')];
   const log = story([1], says(7, 1, 'Who drives?'), says(8, 2, 'Rain?'), ...answers);

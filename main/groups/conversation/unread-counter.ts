@@ -17,7 +17,12 @@ import {
 import { isShown } from '../../../shared/view/concealment.ts';
 import { passesFilter, UNREAD_MAX } from '../../../shared/view/row.ts';
 import type { Guard } from '../../util/guard.ts';
-import type { SentElsewhere, SettledMarks, ViewQuery } from '../../view/view-messages.ts';
+import type {
+  SentElsewhere,
+  SettledMarks,
+  UnreadQuery,
+  ViewQuery,
+} from '../../view/view-messages.ts';
 import type { ViewHandle } from '../../view/view-client.ts';
 import { Alarm } from '../../util/clock.ts';
 import type { PendingMessages } from './pending-messages.ts';
@@ -273,11 +278,13 @@ export class UnreadCounter {
     );
   }
 
-  /** The number of unread messages, final or pending, in each topic that has any. */
+  /** The number of unread messages, final or pending, in each topic that has any, with the answers in its followed threads. */
   get byTopic(): Readonly<Record<TopicId, number>> {
     const counts = { ...this.#unreadIn };
-    for (const { staysInThread, topic } of this.#unreadPending)
-      if (topic !== undefined && !staysInThread) counts[topic] = (counts[topic] ?? 0) + 1;
+    const pending = this.#unreadPending.filter(({ staysInThread }) => !staysInThread);
+    const answers = this.#aside.filter(({ thread }) => thread !== undefined);
+    for (const { topic } of [...pending, ...answers])
+      if (topic !== undefined) counts[topic] = (counts[topic] ?? 0) + 1;
     return counts;
   }
 
@@ -356,11 +363,14 @@ export class UnreadCounter {
     this.#important = list.messages.filter(({ isMention }) => isMention);
     this.#mentions = new Set(this.#important.map(({ id }) => id));
     this.#aside = this.#important.filter(({ isAside }) => isAside);
-    this.#mentionedIn = topicsWithMentions(list.messages, readState.announcements);
+    this.#mentionedIn = topicsWithMentions(this.#important, criteria);
     this.#updates.counted = arrived;
     this.allTopicsReadTo = settled?.allTopicsReadTo ?? Infinity;
     for (const id of settled?.covered ?? []) this.#readIds.delete(id);
-    if (!this.#isClosed) this.#deps.listener.onCounted(list, settled);
+    if (this.#isClosed) return;
+    this.#deps.listener.onCounted(list, settled);
+    // Otherwise the topic that was selected meanwhile would show the count of the view before it.
+    if (topic !== this.#source.topic()) await this.recount();
   }
 
   /** Each answer builds on the one before, so it is applied as it arrives. */
@@ -398,14 +408,15 @@ export function placesInAllTopics({ muted, topics }: TopicReadState): readonly P
   return [NO_TOPIC, ...topics.filter((topic) => !muted.includes(topic))];
 }
 
-/** An announcement notifies like a mention, but is none. An answer in a thread is not read by opening its topic. */
+/** An announcement, or an answer in a followed thread, notifies like a mention, but is none. */
 function topicsWithMentions(
-  messages: readonly UnreadMessage[],
-  announcements: AnnouncementScope | undefined,
+  important: readonly UnreadMessage[],
+  { announcements, selfPerson }: UnreadQuery,
 ): Record<TopicId, true> {
   const topics: Record<TopicId, true> = {};
-  for (const { isMention, thread, topic } of messages) {
-    if (!isMention || topic === undefined || thread !== undefined) continue;
+  for (const { mentions, thread, topic } of important) {
+    if (topic === undefined || (thread !== undefined && !isMentioned({ mentions }, selfPerson)))
+      continue;
     if (announcements?.topics.includes(topic) !== true) topics[topic] = true;
   }
   return topics;

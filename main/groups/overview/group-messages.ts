@@ -54,17 +54,18 @@ export async function findInGroup(
   };
 }
 
-/** The group's unread messages that concern the user, with a thread's first one standing for the rest, and its newest `limit` mentions. */
+/** The group's unread messages that concern the user, and its newest `limit` mentions. A thread's answers without a mention share one line. */
 export async function mentionsInGroup(
   group: Source,
   limit: number,
 ): Promise<readonly ListedMessage[]> {
   const conversation = group.openGroup?.conversation;
-  if (conversation === undefined) return [];
+  if (conversation === undefined || group.lastStatus === null) return [];
+  const self = personKeyOf(group.lastStatus);
   const { important } = conversation.unread;
   const lines = new Map<MessageId, { readonly id: MessageId; readonly unread: number }>();
-  for (const { id, thread } of important) {
-    const key = thread === undefined ? id : `${thread} answers`;
+  for (const { id, mentions, thread } of important) {
+    const key = thread === undefined || isMentioned({ mentions }, self) ? id : `${thread} answers`;
     const line = lines.get(key) ?? { id, unread: 0 };
     lines.set(key, { ...line, unread: line.unread + 1 });
   }
@@ -80,11 +81,7 @@ export async function mentionsInGroup(
   const roots = await conversation.query({ kind: 'find', ids });
   const { pending, status } = group.snapshot();
   if (status === null) return [];
-  const [names, self, folded] = [
-    windowNamesOf(status.members),
-    personKeyOf(status),
-    foldPending(pending),
-  ];
+  const [names, folded] = [windowNamesOf(status.members), foldPending(pending)];
   const titles = new Map(
     shownTextsIn(group, currentRows(roots, folded)).map((row) => [row.id, row]),
   );
