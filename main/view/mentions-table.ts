@@ -37,11 +37,6 @@ export class MentionsTable {
   newestOf(person: PersonKey, before: RowIndex, limit: number): readonly RowIndex[] {
     return this.#sql.newest.all({ person: keyBytes(person), before, limit }) as RowIndex[];
   }
-
-  /** The first row of a thread, root or answer, that mentions a person by name; infinite if there is none. */
-  firstNamedIn(root: Uint8Array, person: PersonKey): RowIndex {
-    return (this.#sql.firstNamed.get(root, keyBytes(person)) as RowIndex | null) ?? Infinity;
-  }
 }
 
 function prepare(db: SqlDatabase) {
@@ -57,9 +52,6 @@ function prepare(db: SqlDatabase) {
     remove: db.prepare('DELETE FROM mentions WHERE place = ?'),
     newest: db
       .prepare(`${newestOf('@person')} UNION ${newestOf("x''")} ORDER BY place DESC LIMIT @limit`)
-      .pluck(),
-    firstNamed: db
-      .prepare('SELECT min(place) FROM mentions WHERE thread = ? AND person = ?')
       .pluck(),
   };
 }

@@ -17,7 +17,6 @@ import type { Unread } from '../../shared/view/query-results.ts';
 import { type Row, type RowFilter, type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
 import type { PlaceUnreadCounts } from './place-unread.ts';
 import type { Tables } from './row-writer.ts';
-import { idBytes } from './stored-row.ts';
 import { readToIn, type UnreadColumns, type UnreadRows } from './unread.ts';
 import type { SettledMarks, UnreadAside, UnreadQuery, UnreadRowList } from './view-messages.ts';
 
@@ -112,20 +111,13 @@ export class NewsQueries {
   /** A person follows a thread from the row on that they have written, or that mentions them by name. */
   unreadAside(request: UnreadQuery & { readonly threads: readonly MessageId[] }): UnreadAside {
     const { muted = [], selfPerson } = request;
-    const { mentions, threads } = this.#tables;
-    const followedFrom = (root: MessageId): RowIndex =>
-      Math.min(
-        threads.firstWrittenIn(idBytes(root), selfPerson),
-        mentions.firstNamedIn(idBytes(root), selfPerson),
-      );
     const rowAbove = (place: PlaceKey): RowIndex =>
       this.#view.rowIndexOf(readToIn(request, place) + 1);
     const from = rowAbove(UNCOUNTED_ANSWERS);
-    const marked = threads.activeFrom(from).flatMap((root) => {
-      const first = followedFrom(root);
-      if (first === Infinity) return [];
-      return [[root, Math.max(from, first, rowAbove(threadPlace(root)))] as const];
-    });
+    const followed = this.#tables.threads.followedBy(selfPerson, from, request.threads);
+    const marked = [...followed].map(
+      ([root, first]) => [root, Math.max(from, first, rowAbove(threadPlace(root)))] as const,
+    );
     const unread = this.#unread.inThreads(request, marked);
     const toEverybody = this.#unread
       .toEverybodyInThreads(request, from)
@@ -141,7 +133,7 @@ export class NewsQueries {
     });
     return {
       rows: [...answers, ...inMuted].filter((row) => row.kind === 'text'),
-      followed: request.threads.filter((root) => followedFrom(root) < Infinity),
+      followed: request.threads.filter((root) => followed.has(root)),
     };
   }
 

@@ -20,6 +20,7 @@ import {
   STAYS_IN_THREAD,
   TEXT_ROW,
 } from './stored-row.ts';
+import { idsAsJson } from './unread.ts';
 
 export const THREADS_LAYOUT = `
 CREATE INDEX replies ON rows (reply_to) WHERE reply_to IS NOT NULL;
@@ -123,15 +124,18 @@ export class ThreadsIndex {
     return this.#sql.answers.all(root, limit, skipped) as RowIndex[];
   }
 
-  /** The threads in which answers stay from a row index on. */
-  activeFrom(rowIndex: RowIndex): readonly MessageId[] {
-    return (this.#sql.active.all(rowIndex) as Uint8Array[]).map(idOf);
-  }
-
-  /** The first row of a thread, root or answer, that a person has written; infinite if there is none. */
-  firstWrittenIn(root: Uint8Array, person: PersonKey): RowIndex {
-    const first = this.#sql.firstWritten.get({ root, person: keyBytes(person) });
-    return (first as RowIndex | null) ?? Infinity;
+  /**
+   * The threads that a person follows, among `roots` and those in which answers stay from a row index on. Each has the first of its rows that
+   * the person has written, or that mentions them by name.
+   */
+  followedBy(
+    person: PersonKey,
+    from: RowIndex,
+    roots: readonly MessageId[],
+  ): ReadonlyMap<MessageId, RowIndex> {
+    const parameters = { person: keyBytes(person), from, roots: idsAsJson(roots) };
+    const found = this.#sql.followed.all(parameters) as [Uint8Array, RowIndex][];
+    return new Map(found.map(([root, first]) => [idOf(root), first]));
   }
 }
 
@@ -168,12 +172,17 @@ function prepare(db: SqlDatabase) {
     answers: value(
       'SELECT place FROM rows INDEXED BY answers WHERE thread = ? ORDER BY place LIMIT ? OFFSET ?',
     ),
-    active: value(
-      `SELECT DISTINCT thread FROM ${threadOnlyRows} AND place >= ? AND thread IS NOT NULL`,
-    ),
-    firstWritten: value(
-      `SELECT coalesce((SELECT place FROM rows WHERE id = @root AND ${isBy('@person')}),
-                       (SELECT min(place) FROM rows WHERE thread = @root AND ${isBy('@person')}))`,
-    ),
+    followed: db
+      .prepare(
+        `WITH active (root) AS MATERIALIZED (
+           SELECT thread FROM ${threadOnlyRows} AND place >= +@from UNION SELECT unhex(value) FROM json_each(@roots)
+         )
+         SELECT root, min(place) FROM (
+           SELECT root, place FROM active CROSS JOIN rows ON id = root WHERE ${isBy('@person')}
+           UNION ALL SELECT root, place FROM active CROSS JOIN rows INDEXED BY answers_by ON thread = root WHERE ${isBy('@person')}
+           UNION ALL SELECT root, place FROM active CROSS JOIN mentions INDEXED BY mentions_in ON thread = root WHERE person = @person
+         ) GROUP BY root`,
+      )
+      .raw(),
   };
 }
