@@ -60,7 +60,7 @@ export interface ScrollState {
 interface ListOwner {
   readonly setRange: (range: RowRange) => void;
   readonly setState: (state: ScrollState) => void;
-  readonly trackScreen: (range: RowRange, isScrolling: boolean) => void;
+  readonly trackScreen: ((range: RowRange, isScrolling: boolean) => void) | undefined;
   readonly isTyping: () => boolean;
 }
 
@@ -341,7 +341,7 @@ export class ListController {
     const last = atEnd ? boxes.at(-1) : boxes.findLast(({ bottom }) => bottom <= top + height);
     const first = boxes.find(({ bottom }) => bottom > top);
     const range = { from: first?.rowIndex ?? 1, to: (first && last?.rowIndex) ?? 0 };
-    this.#owner.trackScreen(range, isMoving && this.#target === null);
+    this.#owner.trackScreen?.(range, isMoving && this.#target === null);
     const state = {
       atEnd,
       isMoving,

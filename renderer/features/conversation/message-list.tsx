@@ -43,11 +43,11 @@ function VirtualMessageList(props: MessageListProps) {
   const { dividerIndex, hasMissedMessages, unreadCount } = useChat((state) => state.attention);
   const request = useChat((state) => state.scrollRequest);
   const lastSent = useChat((state) => state.lastSent);
-  const { setViewingEnd, setConversationVisible, showRange } = useActions();
+  const { setViewingEnd, setConversationVisible, showRange, trackScreen } = useActions();
   const focused = useFocused() && !props.isCovered;
   const [hasOpened, setOpened] = useState(false);
   const missed = hasMissedMessages ? dividerIndex : null;
-  const list = useList({ conversation, lastSent, missed, request, showRange });
+  const list = useList({ conversation, lastSent, missed, request, showRange, trackScreen });
   useSearchHighlights(list.scroller);
   useCopying(list.scroller, conversation);
   const announcement = useAnnouncement(props.selfPerson);

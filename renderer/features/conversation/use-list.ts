@@ -35,6 +35,8 @@ export interface ListSource {
   readonly opensAt?: RowIndex | undefined;
   /** Changes whenever the user sends a message to this place; null before the first. */
   readonly lastSent: string | number | null;
+  /** Hears which rows are on screen. */
+  readonly trackScreen?: (range: RowRange, isScrolling: boolean) => void;
   /** Asks for the final rows of a range. */
   readonly showRange: (from: RowIndex, to: RowIndex) => void;
 }
@@ -48,13 +50,12 @@ export interface List extends ScrollState, Pick<ListSource, 'request'> {
 }
 
 export function useList(source: ListSource): List {
-  const { conversation, missed, opensAt, request } = source;
+  const { conversation, missed, opensAt, request, trackScreen } = source;
   const total = totalRowCount(conversation);
   const scroller = useRef<HTMLDivElement>(null);
   const controller = useRef<ListController>(null);
   const isTyping = useRecentKeystroke();
   const { positions } = useListMemory();
-  const { trackScreen } = useActions();
   const group = useChat(({ app }) => app.selected);
   const [place] = useState(`${group} ${conversation.thread ?? conversation.topic}`);
   const [start] = useState(() =>
