@@ -16,15 +16,71 @@ export interface TableSpec<Value> {
   readonly holdsUnsentText?: boolean;
 }
 
-export class Table<Value> {
+/** The rows of a table whose keys begin with `prefix`, by the rest of the key. Their table has validated them. */
+export class Rows<Value> {
   readonly name: string;
   readonly #store: UserStore;
+  readonly #prefix: string;
+  readonly #beforeChange: (() => void) | undefined;
 
+  constructor(store: UserStore, name: string, prefix = '', beforeChange?: () => void) {
+    this.name = name;
+    this.#store = store;
+    this.#prefix = prefix;
+    this.#beforeChange = beforeChange;
+  }
+
+  has(key: string): boolean {
+    return this.#store.cells(this.name).has(this.#prefix + key);
+  }
+
+  get(key: string): Value | undefined {
+    return this.#store.cells(this.name).get(this.#prefix + key)?.value as Value | undefined;
+  }
+
+  /** In no particular order, like {@link entries}. */
+  keys(): string[] {
+    const keys = [...this.#store.cells(this.name).keys()];
+    return keys
+      .filter((key) => key.startsWith(this.#prefix))
+      .map((key) => key.slice(this.#prefix.length));
+  }
+
+  values(): Value[] {
+    return this.keys().map((key) => this.get(key) as Value);
+  }
+
+  entries(): [key: string, value: Value][] {
+    return this.keys().map((key) => [key, this.get(key) as Value]);
+  }
+
+  /** Undefined deletes the row. Returns whether the row has changed. */
+  set(key: string, value: Value | undefined): boolean {
+    if (value === undefined ? !this.has(key) : isDeepEqual(this.get(key), value)) return false;
+    this.#beforeChange?.();
+    this.#store.put(this.name, this.#prefix + key, value === undefined ? undefined : { value });
+    return true;
+  }
+
+  delete(key: string): boolean {
+    return this.set(key, undefined);
+  }
+
+  /** Makes these the only rows, and writes those that differ. */
+  replace(entries: Iterable<readonly [key: string, value: Value]>): void {
+    const wanted = new Map(entries);
+    this.#store.batch(() => {
+      for (const key of this.keys()) if (!wanted.has(key)) this.delete(key);
+      for (const [key, value] of wanted) this.set(key, value);
+    });
+  }
+}
+
+export class Table<Value> extends Rows<Value> {
   /** Validates the table's rows. An invalid one is set aside, and costs no other. */
   constructor(store: UserStore, spec: TableSpec<Value>) {
     const { about, failSafe, holdsUnsentText = false, name, schema } = spec;
-    this.name = name;
-    this.#store = store;
+    super(store, name);
     store.batch(() => {
       for (const [key, cell] of store.cells(name)) {
         const parsed = v.safeParse(
@@ -39,47 +95,6 @@ export class Table<Value> {
       if (holdsUnsentText) dropRemains(store, name);
       clearLoss(store, name);
       warnOfDamage(store, about);
-    });
-  }
-
-  has(key: string): boolean {
-    return this.#store.cells(this.name).has(key);
-  }
-
-  get(key: string): Value | undefined {
-    return this.#store.cells(this.name).get(key)?.value as Value | undefined;
-  }
-
-  /** In no particular order, like {@link entries}. */
-  keys(): string[] {
-    return [...this.#store.cells(this.name).keys()];
-  }
-
-  values(): Value[] {
-    return this.entries().map(([, value]) => value);
-  }
-
-  entries(): [key: string, value: Value][] {
-    return [...this.#store.cells(this.name)].map(([key, { value }]) => [key, value as Value]);
-  }
-
-  /** Undefined deletes the row. Returns whether the row has changed. */
-  set(key: string, value: Value | undefined): boolean {
-    if (isDeepEqual(this.get(key), value)) return false;
-    this.#store.put(this.name, key, value === undefined ? undefined : { value });
-    return true;
-  }
-
-  delete(key: string): boolean {
-    return this.set(key, undefined);
-  }
-
-  /** Makes these the table's only rows, and writes those that differ. */
-  replace(entries: Iterable<readonly [key: string, value: Value]>): void {
-    const wanted = new Map(entries);
-    this.#store.batch(() => {
-      for (const key of this.keys()) if (!wanted.has(key)) this.delete(key);
-      for (const [key, value] of wanted) this.set(key, value);
     });
   }
 }

@@ -22,7 +22,9 @@ import {
 import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { skeletonOf } from '../../../shared/util/confusables.ts';
-import { StoredDocument } from '../../groups/store/stored-document.ts';
+import type { Inferred } from '../../../shared/util/inferred.ts';
+import { SplitTable } from '../../groups/store/split-table.ts';
+import type { Rows } from '../../groups/store/table.ts';
 import { wallNow } from '../../util/clock.ts';
 import { indexed } from '../../util/indexed.ts';
 import { isLostDevice, markOf } from '../common/identity.ts';
@@ -46,9 +48,12 @@ const schema = v.object({
   lostIds: v.array(v.string()),
 });
 
-type Person = v.InferOutput<typeof personSchema>;
-type LabelsState = v.InferOutput<typeof schema>;
+type Person = Inferred<typeof personSchema>;
+/** A person's first mark, which is the key of their row. */
+type PersonId = string;
+type LabelsState = Inferred<typeof schema>;
 
+const NOBODY: Person = { marks: [], presentIn: [], labels: [] };
 const SELF_MARK = 'self';
 /** Stands for the member's key in the synced label of a chat's partner. */
 const PARTNER = 'partner';
@@ -73,31 +78,28 @@ interface ChatPartner {
 
 export class Labels implements SyncedLabels {
   readonly #deps: LabelsDeps;
-  readonly #document: StoredDocument<LabelsState>;
-  readonly #byMark = new Map<string, Person>();
+  readonly #table: SplitTable<LabelsState, 'people'>;
+  readonly #people: Rows<Person>;
+  readonly #byMark = new Map<string, PersonId>();
   /** The skeletons of all labels that were given. */
   readonly #given = new Set<string>();
   /** By name: where the search for a free number starts, because there may be many namesakes. */
   readonly #lastNumbers = new Map<string, number>();
-  /** Spares a status that brings nothing new the comparison of all rows. */
-  #isDirty = false;
   /** By origin; null after a change. */
   #namesakes: ReadonlyMap<string, readonly Namesake[]> | null = null;
   #numberedAt = 0;
 
   constructor(deps: LabelsDeps) {
     this.#deps = deps;
-    this.#document = new StoredDocument<LabelsState>(deps.settingsStore.store, {
+    this.#table = new SplitTable<LabelsState, 'people'>(deps.settingsStore.store, {
       name: 'labels',
       schema,
       split: { people: ({ marks }) => marks[0] ?? '' },
       empty: { people: [], lostIds: [] },
       failSafe: (left) => left,
     });
-    for (const person of this.#document.data.people) {
-      for (const mark of person.marks) this.#byMark.set(mark, person);
-      for (const label of person.labels) this.#given.add(skeletonOf(numberedName(...label)));
-    }
+    this.#people = this.#table.rowsOf('people');
+    this.#index();
   }
 
   /** The status with each member's label. Members whom this device meets for the first time get theirs now. */
@@ -105,10 +107,9 @@ export class Labels implements SyncedLabels {
     const origin = status.formerGroupIds?.[0] ?? status.groupId ?? '';
     const isChat = status.direct !== undefined || status.awaitsChatTerms === true;
     if (origin === '' || (!isChat && hasTypedIds(status))) return status;
-    const labels = isChat
-      ? this.#labelsInChat(origin, status)
-      : this.#labelsInGroup(ref, origin, status);
-    this.#save();
+    const labels = this.#deps.settingsStore.store.batch(() =>
+      isChat ? this.#labelsInChat(origin, status) : this.#labelsInGroup(ref, origin, status),
+    );
     const members = status.members.map((member) => {
       const label = labels.get(personKeyOf(member));
       return label === undefined ? member : { ...member, label };
@@ -118,22 +119,23 @@ export class Labels implements SyncedLabels {
 
   /** The member who joins with this invite is `addressee`, which their device proves only later. */
   trackInvite(addressee: StoredContact, invite: InviteKey): void {
-    this.#link(this.#personWith(markOf(addressee)), `invite ${invite}`);
-    this.#save();
+    this.#deps.settingsStore.store.batch(() =>
+      this.#link(this.#personWith(markOf(addressee)), `invite ${invite}`),
+    );
   }
 
   /** The labels of the other persons in these chats of two, saved in one write. */
   partnerLabels(partners: readonly ChatPartner[]): readonly string[] {
-    const labels = partners.map(({ contacts, name, origin }) => {
-      const mark = `chat ${origin}`;
-      if (!this.#byMark.has(mark)) this.#deps.onPartnerKnown(origin);
-      const partner = contacts
-        .map(markOf)
-        .reduce((person, other) => this.#link(person, other), this.#personWith(mark));
-      return this.#labelOf(partner, name);
-    });
-    this.#save();
-    return labels;
+    return this.#deps.settingsStore.store.batch(() =>
+      partners.map(({ contacts, name, origin }) => {
+        const mark = `chat ${origin}`;
+        if (!this.#byMark.has(mark)) this.#deps.onPartnerKnown(origin);
+        const partner = contacts
+          .map(markOf)
+          .reduce((person, other) => this.#link(person, other), this.#personWith(mark));
+        return this.#labelOf(partner, name);
+      }),
+    );
   }
 
   /** How long {@link namesakesIn} still holds back its answers. */
@@ -150,9 +152,11 @@ export class Labels implements SyncedLabels {
   }
 
   #findNamesakes(): Namesake[] {
-    const held = this.#document.data.people.flatMap((person) =>
-      [...new Set(person.labels.map(([name]) => name))].map((name) => ({ person, name })),
-    );
+    const held = this.#people
+      .values()
+      .flatMap((person) =>
+        [...new Set(person.labels.map(([name]) => name))].map((name) => ({ person, name })),
+      );
     return [...indexed(held, ({ name }) => [skeletonOf(name)]).values()].flatMap((alike) =>
       alike.flatMap(({ name, person }) => {
         const number = Math.min(...numbersOf(person, name));
@@ -166,9 +170,10 @@ export class Labels implements SyncedLabels {
     );
   }
 
-  /** Gives each of these members their label, and takes it from whoever has it here. Of two claims to a label, the higher `at` wins. */
+  /** Gives each of these members their label, and takes it from whoever has it here. Of two claims to a label, the higher `at` wins. Call it within a scope of the store. */
   adopt(synced: readonly SyncedLabel[]): void {
     const claimed = new Set<string>();
+    let hasChanged = false;
     for (const { id, scope, value: number } of synced.toSorted((a, b) => b.at - a.at)) {
       const [key = '', ...words] = id.split(' ');
       const name = words.join(' ');
@@ -176,25 +181,22 @@ export class Labels implements SyncedLabels {
       if (claimed.has(label)) continue;
       claimed.add(label);
       const person = this.#personWith(key === PARTNER ? `chat ${scope}` : `${scope} ${key}`);
-      if (numbersOf(person, name).includes(number)) continue;
-      for (const other of this.#given.has(label) ? this.#document.data.people : [])
-        other.labels = other.labels.filter((one) => skeletonOf(numberedName(...one)) !== label);
-      person.labels.push([name, number]);
-      this.#given.add(label);
-      this.#isDirty = true;
+      if (numbersOf(this.#get(person), name).includes(number)) continue;
+      for (const [other, { labels }] of this.#given.has(label) ? this.#people.entries() : [])
+        this.#change(other, {
+          labels: labels.filter((one) => skeletonOf(numberedName(...one)) !== label),
+        });
+      this.#give(person, name, number);
+      hasChanged = true;
     }
-    if (this.#isDirty) this.#deps.onMerged();
-    this.#save();
+    if (hasChanged) this.#deps.onMerged();
   }
 
   /** For an app without groups, which may pass to somebody else. */
   forgetAll(): void {
-    Object.assign(this.#document.data, { people: [], lostIds: [] });
-    this.#byMark.clear();
-    this.#given.clear();
-    this.#lastNumbers.clear();
-    this.#namesakes = null;
-    this.#document.save();
+    this.#people.replace([]);
+    this.#table.change({ lostIds: [] });
+    this.#index();
   }
 
   #labelsInChat(origin: string, status: PeerStatus): ReadonlyMap<PersonKey, string> {
@@ -216,7 +218,7 @@ export class Labels implements SyncedLabels {
     const rankOf = (key: PersonKey): number => (key === self ? 0 : isPresent(key) ? 1 : 2);
     const persons = bySeniority(members).toSorted((a, b) => rankOf(a.key) - rankOf(b.key));
     const strangers = new Set(persons.filter(({ key }) => !this.#byMark.has(markFor(key))));
-    const personFor = (key: PersonKey): Person => this.#personWith(markFor(key));
+    const personFor = (key: PersonKey): PersonId => this.#personWith(markFor(key));
     this.#trackLost(members);
     const present = persons.filter(({ key }) => isPresent(key));
     this.#trackPresence(ref, new Set(present.map(({ key }) => personFor(key))));
@@ -227,7 +229,7 @@ export class Labels implements SyncedLabels {
       const trustsLost = strangers.has(member) && !isPresent(key);
       const ids = devices
         .flatMap(({ deviceId }) => deviceId ?? [])
-        .filter((id) => trustsLost || !this.#document.data.lostIds.includes(id));
+        .filter((id) => trustsLost || !this.#table.head.lostIds.includes(id));
       const invite = `invite ${invitedWith}`;
       const marks = [
         ...(key === self ? [SELF_MARK] : []),
@@ -256,68 +258,73 @@ export class Labels implements SyncedLabels {
   }
 
   #trackLost(members: readonly MemberDevice[]): void {
-    const { lostIds } = this.#document.data;
-    for (const { deviceId } of members.filter(isLostDevice)) {
-      if (deviceId === undefined || lostIds.includes(deviceId)) continue;
-      lostIds.push(deviceId);
-      this.#isDirty = true;
+    const lost = members.filter(isLostDevice).flatMap(({ deviceId }) => deviceId ?? []);
+    this.#table.change({ lostIds: [...new Set([...this.#table.head.lostIds, ...lost])] });
+  }
+
+  #trackPresence(ref: GroupRef, present: ReadonlySet<PersonId>): void {
+    for (const [id, { presentIn }] of this.#people.entries()) {
+      if (presentIn.includes(ref) === present.has(id)) continue;
+      const others = presentIn.filter((one) => one !== ref);
+      this.#change(id, { presentIn: present.has(id) ? [...others, ref] : others });
     }
   }
 
-  #trackPresence(ref: GroupRef, present: ReadonlySet<Person>): void {
-    for (const person of this.#document.data.people) {
-      if (person.presentIn.includes(ref) === present.has(person)) continue;
-      const others = person.presentIn.filter((one) => one !== ref);
-      person.presentIn = present.has(person) ? [...others, ref] : others;
-      this.#isDirty = true;
-    }
+  #personWith(mark: string): PersonId {
+    return this.#byMark.get(mark) ?? this.#link(mark, mark);
   }
 
-  #personWith(mark: string): Person {
-    const known = this.#byMark.get(mark);
-    if (known !== undefined) return known;
-    const person: Person = { marks: [], presentIn: [], labels: [] };
-    this.#document.data.people.push(person);
-    return this.#link(person, mark);
-  }
-
-  /** Gives `person` the mark, and merges whoever has it already into them. Returns `person`. */
-  #link(person: Person, mark: string): Person {
-    const other = this.#byMark.get(mark);
-    if (other === person || other?.presentIn.some((ref) => person.presentIn.includes(ref)))
-      return person;
-    for (const each of other?.marks ?? [mark]) {
-      person.marks.push(each);
-      this.#byMark.set(each, person);
-    }
-    this.#isDirty = true;
-    if (other === undefined) return person;
+  /** Gives the person the mark, and merges whoever has it already into them. Returns `id`. */
+  #link(id: PersonId, mark: string): PersonId {
+    const otherId = this.#byMark.get(mark);
+    if (otherId === id) return id;
+    const person = this.#get(id);
+    const other = otherId === undefined ? { ...NOBODY, marks: [mark] } : this.#get(otherId);
+    if (other.presentIn.some((ref) => person.presentIn.includes(ref))) return id;
+    this.#change(id, {
+      marks: [...person.marks, ...other.marks],
+      presentIn: [...person.presentIn, ...other.presentIn],
+      labels: [...person.labels, ...other.labels],
+    });
+    if (otherId !== undefined) this.#people.delete(otherId);
+    for (const each of other.marks) this.#byMark.set(each, id);
     if (person.labels.length > 0 && other.labels.length > 0) this.#deps.onMerged();
-    const { people } = this.#document.data;
-    people.splice(people.indexOf(other), 1);
-    person.presentIn.push(...other.presentIn);
-    person.labels.push(...other.labels);
-    return person;
+    return id;
   }
 
-  #labelOf(person: Person, name: string): string {
-    const numbers = numbersOf(person, name);
+  #labelOf(id: PersonId, name: string): string {
+    const numbers = numbersOf(this.#get(id), name);
     if (numbers.length > 0) return numberedName(name, Math.min(...numbers));
     let number = this.#lastNumbers.get(name) ?? 1;
     while (this.#given.has(skeletonOf(numberedName(name, number)))) number += 1;
-    this.#given.add(skeletonOf(numberedName(name, number)));
     this.#lastNumbers.set(name, number);
     if (number > 1) this.#numberedAt = wallNow();
-    person.labels.push([name, number]);
-    this.#isDirty = true;
+    this.#give(id, name, number);
     return numberedName(name, number);
   }
 
-  #save(): void {
-    if (!this.#isDirty) return;
-    this.#isDirty = false;
+  #give(id: PersonId, name: string, number: number): void {
+    this.#change(id, { labels: [...this.#get(id).labels, [name, number]] });
+    this.#given.add(skeletonOf(numberedName(name, number)));
+  }
+
+  #get(id: PersonId): Person {
+    return this.#people.get(id) ?? NOBODY;
+  }
+
+  #change(id: PersonId, fields: Partial<Person>): void {
+    this.#deps.settingsStore.store.onRollback(() => this.#index());
+    this.#people.set(id, { ...this.#get(id), ...fields });
     this.#namesakes = null;
-    this.#document.save();
+  }
+
+  #index(): void {
+    for (const index of [this.#byMark, this.#given, this.#lastNumbers]) index.clear();
+    this.#namesakes = null;
+    for (const [id, { labels, marks }] of this.#people.entries()) {
+      for (const mark of marks) this.#byMark.set(mark, id);
+      for (const label of labels) this.#given.add(skeletonOf(numberedName(...label)));
+    }
   }
 }
 
