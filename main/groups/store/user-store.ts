@@ -30,6 +30,9 @@ export class NewerDataError extends Error {
   override readonly message = 'A newer Lockstep has written the settings in it.';
 }
 
+/** The delay for {@link UserStore.later} of progress that the next start makes up for, such as a cursor. Many groups then share a commit. */
+export const PROGRESS_DELAY_MS = 1_000;
+
 /** Raise it if this version would misread, or lose, what the next one stores. */
 const VERSION = 1;
 export const VERSION_TABLE = 'store';

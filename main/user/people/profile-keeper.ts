@@ -10,12 +10,15 @@ import type { PeerError } from '../../../shared/model.ts';
 import { isSameName } from '../../../shared/names.ts';
 import { personKeyOf, selfMemberOf } from '../../../shared/persons.ts';
 import { base64UrlOf, bytesOfBase64Url } from '../../../shared/util/base64.ts';
+import type { Inferred } from '../../../shared/util/inferred.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';
 import { sha256 } from '../../peer/keys/identity.ts';
 import { memberNameError } from '../../peer/peer-options.ts';
 import { hexOf } from '../../util/bytes.ts';
 import { allInTimeSlices } from '../../util/clock.ts';
-import { StoredDocument } from '../../groups/store/stored-document.ts';
+import { SplitTable } from '../../groups/store/split-table.ts';
+import type { Rows } from '../../groups/store/table.ts';
+import { PROGRESS_DELAY_MS, type UserStore } from '../../groups/store/user-store.ts';
 import { localised, notReady, reasonText } from '../../groups/error-text.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { ONLY, pictureFile, shortIdOf } from '../synced/kinds.ts';
@@ -47,29 +50,32 @@ const schema = v.object({
   formerNames: v.optional(v.array(v.string())),
 });
 
-type ProfileState = v.InferOutput<typeof schema>;
+type ProfileState = Inferred<typeof schema>;
+type Copied = ProfileState['copied'][string];
 type Outcome = Result<null, PeerError>;
 
 export class ProfileKeeper {
-  readonly #document: StoredDocument<ProfileState>;
+  readonly #store: UserStore;
+  readonly #table: SplitTable<ProfileState, 'bytes'>;
+  readonly #bytes: Rows<string>;
   readonly #synced: SyncedValues;
 
   constructor({ settingsStore, synced }: PeopleServiceDeps) {
+    const empty = { profile: {}, copied: {} };
+    this.#store = settingsStore.store;
     this.#synced = synced;
-    const empty = (): ProfileState => ({ profile: {}, copied: {} });
-    this.#document = new StoredDocument<ProfileState>(settingsStore.store, {
+    this.#table = new SplitTable<ProfileState, 'bytes'>(this.#store, {
       name: PROFILE_TABLE,
       schema,
       split: { bytes: 'whole' },
-      empty: empty(),
-      failSafe: (left, isHeadLost) => (isHeadLost ? empty() : left),
+      empty,
+      failSafe: (left, isHeadLost) => (isHeadLost ? empty : left),
     });
-    // Drops the fields of an old table, which must be translated only once.
-    this.#document.save();
+    this.#bytes = this.#table.rowsOf('bytes');
   }
 
   get #profile(): ProfileState['profile'] {
-    return this.#document.data.profile;
+    return this.#table.head.profile;
   }
 
   async view(context: PeopleContext): Promise<ProfileView> {
@@ -98,7 +104,7 @@ export class ProfileKeeper {
   }
 
   async #shownPicture(context: PeopleContext): Promise<Uint8Array | null> {
-    const { bytes } = this.#document.data;
+    const bytes = this.#bytes.get(ONLY);
     if (this.#profile.picture !== undefined)
       return bytes === undefined ? null : bytesOfBase64Url(bytes);
     return oldestPictureIn(context, context.book.groups);
@@ -110,21 +116,20 @@ export class ProfileKeeper {
 
   /** Whether a change of the profile renames the user in this group or chat. */
   #follows(group: ActiveMembership, shownName: string): boolean {
-    const { formerNames = [] } = this.#document.data;
+    const { formerNames = [] } = this.#table.head;
     const isProfiles = (name: string): boolean => isSameName(name, ownNameIn(group));
     return !this.#keepsName(group) && [shownName, ...formerNames].some(isProfiles);
   }
 
   /** Call before the profile's name changes. */
   #rememberName(context: PeopleContext): void {
-    const { data } = this.#document;
-    const names = new Set([...(data.formerNames ?? []), this.shownName(context)]);
-    data.formerNames = [...names].slice(-FORMER_NAMES_MAX);
+    const names = new Set([...(this.#table.head.formerNames ?? []), this.shownName(context)]);
+    this.#table.change({ formerNames: [...names].slice(-FORMER_NAMES_MAX) });
     // A chat has begun under the name in its group.
     const nicknames = context.memberships
       .filter((one) => this.#keepsName(one))
       .map(ownNameIn)
-      .filter((name) => name !== data.profile.name?.value);
+      .filter((name) => name !== this.#profile.name?.value);
     for (const one of context.memberships)
       if (nicknames.includes(ownNameIn(one))) this.#setKeepsName(one, true);
   }
@@ -132,9 +137,10 @@ export class ProfileKeeper {
   async setName(context: PeopleContext, value: string): Promise<Outcome> {
     const problem = memberNameError(value);
     if (problem !== null) return notReady(reasonText(problem.reason));
-    return this.#edit(context, (copiedInto) =>
-      this.#synced.set(PERSON, 'name', ONLY, { name: value, copiedInto }),
-    );
+    return this.#edit(context, (copiedInto) => {
+      this.#synced.set(PERSON, 'name', ONLY, { name: value, copiedInto });
+      this.#takeOver(context, 'here');
+    });
   }
 
   async setPicture(context: PeopleContext, original: Uint8Array | null): Promise<Outcome> {
@@ -142,11 +148,11 @@ export class ProfileKeeper {
     if (original !== null && (bytes === null || pictureTypeOf(bytes) === null))
       return notReady(reasonText('invalid-argument'));
     const file = bytes && fileOf(bytes);
-    return this.#edit(
-      context,
-      (copiedInto) => this.#synced.set(PERSON, 'picture', ONLY, { file, copiedInto }),
-      { bytes: bytes === null ? undefined : base64UrlOf(bytes) },
-    );
+    return this.#edit(context, (copiedInto) => {
+      this.#synced.set(PERSON, 'picture', ONLY, { file, copiedInto });
+      this.#takeOver(context, 'here');
+      this.#bytes.set(ONLY, bytes === null ? undefined : base64UrlOf(bytes));
+    });
   }
 
   async setNameIn(
@@ -168,57 +174,55 @@ export class ProfileKeeper {
     if (isOn !== this.#keepsName(group)) this.#synced.set(group.origin, 'keepsName', ONLY, isOn);
   }
 
-  async #edit(
-    context: PeopleContext,
-    change: (copiedInto: string[]) => void,
-    file: Pick<ProfileState, 'bytes'> = {},
-  ): Promise<Outcome> {
-    const saved = await this.#document.transactDurably(() => {
+  async #edit(context: PeopleContext, change: (copiedInto: string[]) => void): Promise<Outcome> {
+    const saved = await this.#store.transactDurably(() => {
       this.#takeOver(context, 'elsewhere');
       change(sharedGroupsOf(context));
-      this.#takeOver(context, 'here');
-      Object.assign(this.#document.data, file);
     });
     if (!saved.ok) return saved;
     await this.#copyToGroups(context);
     return ok(null);
   }
 
-  /** Call before a change, so that it also reaches the groups that are closed or being joined. */
-  #trackGroups({ settingsStore }: PeopleContext): void {
-    for (const ref of settingsStore.refs())
-      this.#document.data.copied[ref] ??= { name: 0, picture: 0 };
+  #setCopied(ref: string, times: Partial<Copied>): void {
+    const { copied } = this.#table.head;
+    const all = { ...copied, [ref]: { name: 0, picture: 0, ...copied[ref], ...times } };
+    this.#store.later(PROGRESS_DELAY_MS, () => this.#table.change({ copied: all }));
   }
 
-  /** Makes the synced name and picture the profile. A change from elsewhere is not copied into the groups that its device has. */
+  /**
+   * Makes the synced name and picture the profile. A change from elsewhere is not copied into the groups that its device has. Call it within a
+   * scope of the store.
+   */
   #takeOver(context: PeopleContext, madeWhere: 'elsewhere' | 'here'): void {
-    const { data } = this.#document;
     const [name, picture] = [this.#synced.get(PERSON, 'name'), this.#synced.get(PERSON, 'picture')];
-    const track = (field: 'name' | 'picture', at: number, copiedInto: readonly string[]): void => {
-      this.#trackGroups(context);
-      for (const { origin, ref } of madeWhere === 'here' ? [] : context.settingsStore.groups()) {
-        const copied = data.copied[ref];
-        if (copied && (copiedInto.includes(shortIdOf(origin)) || context.devices.isWithheld(ref)))
-          copied[field] = at;
-      }
+    const track = (times: Partial<Copied>, copiedInto: readonly string[]): void => {
+      // The change must also reach the groups that are closed or being joined.
+      for (const ref of context.settingsStore.refs()) this.#setCopied(ref, {});
+      for (const { origin, ref } of madeWhere === 'here' ? [] : context.settingsStore.groups())
+        if (copiedInto.includes(shortIdOf(origin)) || context.devices.isWithheld(ref))
+          this.#setCopied(ref, times);
     };
-    const before = data.profile;
+    const before = this.#profile;
     if (name && (name.at !== before.name?.at || name.value.name !== before.name.value)) {
       this.#rememberName(context);
-      track('name', name.at, name.value.copiedInto);
-      data.profile = { ...data.profile, name: { value: name.value.name, at: name.at } };
+      track({ name: name.at }, name.value.copiedInto);
+      this.#table.change({ profile: { ...before, name: { value: name.value.name, at: name.at } } });
     }
     const isOtherFile = picture?.value.file?.hash !== before.picture?.file?.hash;
     if (picture && (picture.at !== before.picture?.at || isOtherFile)) {
-      if (isOtherFile) data.bytes = undefined;
-      track('picture', picture.at, picture.value.copiedInto);
-      data.profile = { ...data.profile, picture: { file: picture.value.file, at: picture.at } };
+      if (isOtherFile) this.#bytes.delete(ONLY);
+      track({ picture: picture.at }, picture.value.copiedInto);
+      this.#setPicture({ file: picture.value.file, at: picture.at });
     }
-    if (data.profile !== before) this.#document.save();
+  }
+
+  #setPicture(picture: ProfileState['profile']['picture']): void {
+    this.#table.change({ profile: { ...this.#profile, picture } });
   }
 
   async reconcile(context: PeopleContext): Promise<void> {
-    this.#takeOver(context, 'elsewhere');
+    this.#store.batch(() => this.#takeOver(context, 'elsewhere'));
     this.#adoptName(context);
     await this.#adoptPicture(context);
     const { name, picture } = this.#profile;
@@ -237,7 +241,7 @@ export class ProfileKeeper {
     const isOnlyName = book.groups.every((group) => ownNameIn(group) === value);
     if (isOnlyName || memberNameError(value) !== null) return;
     const adopted = { name: value, copiedInto: sharedGroupsOf(context) };
-    context.settingsStore.inOneWrite(() => {
+    this.#store.batch(() => {
       this.#synced.merge([rowOf(PERSON, 'name', ONLY, { value: adopted, at: ADOPTED_AT })]);
       this.#takeOver(context, 'here');
     });
@@ -248,50 +252,46 @@ export class ProfileKeeper {
     const own = context.book.groups.filter((group) => !hasInheritedPicture(group));
     const bytes = this.#profile.picture === undefined ? await oldestPictureIn(context, own) : null;
     if (bytes === null || this.#profile.picture !== undefined) return;
-    const { data } = this.#document;
-    for (const { joinedAt = 0, ref } of context.settingsStore.groups())
-      if (joinedAt < context.startedAt)
-        data.copied[ref] = { name: data.copied[ref]?.name ?? 0, picture: ADOPTED_AT };
-    data.profile.picture = { file: fileOf(bytes), at: ADOPTED_AT };
-    data.bytes = base64UrlOf(bytes);
     const value = { file: fileOf(bytes), copiedInto: sharedGroupsOf(context) };
-    context.settingsStore.inOneWrite(() => {
+    this.#store.batch(() => {
+      for (const { joinedAt = 0, ref } of context.settingsStore.groups())
+        if (joinedAt < context.startedAt) this.#setCopied(ref, { picture: ADOPTED_AT });
+      this.#setPicture({ file: value.file, at: ADOPTED_AT });
+      this.#bytes.set(ONLY, base64UrlOf(bytes));
       this.#synced.merge([rowOf(PERSON, 'picture', ONLY, { value, at: ADOPTED_AT })]);
-      this.#document.save();
     });
   }
 
   async #fetchPicture({ memberships }: PeopleContext): Promise<void> {
-    const { data } = this.#document;
-    const file = data.profile.picture?.file;
-    if (!file || data.bytes !== undefined) return;
+    const file = this.#profile.picture?.file;
+    if (!file || this.#bytes.has(ONLY)) return;
     for (const group of memberships) {
       if (selfMemberOf(group.status)?.picture?.size !== file.size) continue;
       const bytes = await readOwnPicture(group);
       if (bytes === null || hexOf(sha256(bytes)) !== file.hash) continue;
       // A note may have brought a newer picture meanwhile.
-      if (data.profile.picture?.file?.hash === file.hash) data.bytes = base64UrlOf(bytes);
-      this.#document.save();
+      if (this.#profile.picture?.file?.hash === file.hash)
+        this.#bytes.set(ONLY, base64UrlOf(bytes));
       return;
     }
   }
 
   async #copyToGroups({ memberships, settingsStore }: PeopleContext): Promise<void> {
-    const { copied } = this.#document.data;
-    const before = JSON.stringify(copied);
+    const before = this.#table.head;
     await allInTimeSlices(memberships, (group) => this.#copyTo(group));
     const refs = new Set(settingsStore.refs());
-    for (const ref of Object.keys(copied)) if (!refs.has(ref)) delete copied[ref];
-    if (JSON.stringify(copied) !== before) this.#document.save();
+    const kept = Object.entries(this.#table.head.copied).filter(([ref]) => refs.has(ref));
+    this.#table.change({ copied: Object.fromEntries(kept) });
+    if (this.#table.head !== before) this.#store.flush();
   }
 
   async #copyTo(group: ActiveMembership): Promise<void> {
     const { peer, session, status } = group;
     const self = selfMemberOf(status);
     if (self === null) return;
-    const { bytes, formerNames, profile } = this.#document.data;
-    const { name, picture } = profile;
-    const copied = (this.#document.data.copied[session.ref] ??= this.#onJoined(group));
+    const { formerNames, profile } = this.#table.head;
+    const [{ name, picture }, bytes] = [profile, this.#bytes.get(ONLY)];
+    const copied = this.#table.head.copied[session.ref] ?? this.#onJoined(group);
     // A further device has the user's name in the group only with the history.
     const isNameKnown =
       status.person === undefined || (status.commit > 0 && status.progress === null);
@@ -300,7 +300,8 @@ export class ProfileKeeper {
       if (formerNames !== undefined && !this.#follows(group, name.value))
         this.#setKeepsName(group, true);
       const isRight = this.#keepsName(group) || self.name === name.value;
-      if (isRight || (await peer.info.renameSelf({ name: name.value })).ok) copied.name = name.at;
+      if (isRight || (await peer.info.renameSelf({ name: name.value })).ok)
+        this.#setCopied(session.ref, { name: name.at });
     }
     // An inheritance can bring a picture after the user has removed theirs.
     const isUnwanted = picture?.file === null && hasInheritedPicture(group);
@@ -309,17 +310,19 @@ export class ProfileKeeper {
     const file = bytes === undefined ? null : bytesOfBase64Url(bytes);
     const isRight = self.picture === undefined ? file === null : picture.at === ADOPTED_AT;
     if (isRight || (await peer.info.setPicture({ of: 'self', bytes: file })).ok)
-      copied.picture = picture.at;
+      this.#setCopied(session.ref, { picture: picture.at });
   }
 
   /** A group that was joined after the last change has the name that the user chose for it. A linked device finds the picture there too. */
-  #onJoined(group: ActiveMembership): ProfileState['copied'][string] {
+  #onJoined(group: ActiveMembership): Copied {
     const { name, picture } = this.#profile;
     const { direct, person } = group.status;
     const isLinked = person !== undefined;
     const isOther = name !== undefined && !isSameName(ownNameIn(group), name.value);
     if (!isLinked && direct === undefined && isOther) this.#setKeepsName(group, true);
-    return { name: name?.at ?? 0, picture: isLinked ? (picture?.at ?? 0) : 0 };
+    const copied = { name: name?.at ?? 0, picture: isLinked ? (picture?.at ?? 0) : 0 };
+    this.#setCopied(group.session.ref, copied);
+    return copied;
   }
 }
 
