@@ -25,9 +25,8 @@ export async function relearnFiles(
   store: RecoveryFileStore,
   all: readonly ActiveMembership[],
 ): Promise<void> {
-  const { data } = store;
   // After damage, the store can't tell which files the user has revoked.
-  if (data.withheld !== undefined) return;
+  if (store.head.withheld !== undefined) return;
   for (const group of all) {
     const { origin, peer, status } = group;
     const unknown = recoveryInvitesIn(group)
@@ -38,9 +37,10 @@ export async function relearnFiles(
       const note = author === status.key ? decodeNote(fileNote, content) : null;
       if (note === null || !unknown.includes(note.invite)) continue;
       const { box, invite, madeAt } = note;
-      if (data.seenBoxes?.includes(box) !== true) store.addUnconfirmed({ madeAt, box, groups: {} });
-      const file = store.files.find((known) => known.box === box);
-      if (file !== undefined) file.groups[origin] ??= { invites: [invite], carriers: [] };
+      if (store.head.seenBoxes?.includes(box) !== true)
+        store.addUnconfirmed({ madeAt, box, groups: {} });
+      if (store.fileWith(box)?.groups[origin] === undefined)
+        store.cover(box, origin, { invites: [invite], carriers: [] });
     }
   }
 }

@@ -65,23 +65,25 @@ function signerOf({ signingKey }: Keys): Identity {
 }
 
 /** Adds or replaces a group's entry. `box` is the file's X25519 public key. */
-export function putEntry(
+export function withEntry(
   passkey: PasskeyState,
   box: string,
   entry: RecoveryEntry,
   relays?: readonly string[],
-): void {
+): PasskeyState {
   const link = parseDeviceLink(entry.link);
-  if (!link.ok) return;
+  if (!link.ok) return passkey;
   const { invite, privateKey } = link.value.bearerInvite;
-  passkey.entries[entry.group] = {
-    since: ++passkey.version,
+  const version = passkey.version + 1;
+  const stored = {
+    since: version,
     sealed: base64Of(sealRecoveryNote(entry, box)),
     title: entry.title,
     invite: invite.key,
     voucher: signVoucher(privateKey, passkey.id, signerOf(passkey).publicKey),
-    relays: relays && [...relays],
+    relays,
   };
+  return { ...passkey, version, entries: { ...passkey.entries, [entry.group]: stored } };
 }
 
 async function request(

@@ -19,9 +19,9 @@ import { stayedOutAtOf } from '../common/staying-out.ts';
 import { inviteKeyOf } from '../devices/device-note.ts';
 import { admitsTo, homeGroupIn, isCoverable, isRevokedIn } from './coverage.ts';
 import { type Attempt, DONE, LATER } from '../jobs/attempt.ts';
-import { download, newPasskey, putEntry, upload } from './passkey-file.ts';
+import { download, newPasskey, upload, withEntry } from './passkey-file.ts';
 import { makeRecoveryEntry } from './recovery-file-maker.ts';
-import type { PasskeyFile, RecoveryContext } from './recovery-file-store.ts';
+import type { PasskeyFile, PasskeyState, RecoveryContext } from './recovery-file-store.ts';
 
 export class PasskeyKeeper {
   readonly #deps: RecoveryContext;
@@ -42,7 +42,7 @@ export class PasskeyKeeper {
       return notReady(t.recovery.passkey.problems.noClub);
     const { passkey, secret } = newPasskey(output, homeServer.origin);
     const box = x25519PublicKeyOf(bytesOfHex(secret));
-    if (box === recoveryStore.data.passkeyFile?.box) return ok(null);
+    if (box === recoveryStore.head.passkeyFile?.box) return ok(null);
     const file = { madeAt: wallNow(), box, groups: {} };
     return recoveryStore.replacePasskey({
       ...file,
@@ -56,23 +56,22 @@ export class PasskeyKeeper {
     isBackupEligible,
     output,
   }: Args<'checkPasskey'>): Promise<Result<null, PeerError>> {
-    const { recoveryStore } = this.#deps;
-    const passkey = recoveryStore.data.passkeyFile?.passkey;
+    const { recoveryStore, settingsStore } = this.#deps;
+    const passkey = recoveryStore.head.passkeyFile?.passkey;
     if (passkey === undefined || newPasskey(output, passkey.origin).passkey.id !== passkey.id)
       return notReady(t.recovery.passkey.problems.another);
-    return recoveryStore.transactDurably(() => {
-      passkey.isBackupEligible = isBackupEligible;
-      passkey.isBackedUp = isBackedUp;
+    return settingsStore.store.transactDurably(() => {
+      recoveryStore.changePasskey({ isBackedUp, isBackupEligible });
       return null;
     });
   }
 
   async reconcile(all: readonly ActiveMembership[]): Promise<void> {
     const { homeServer, recoveryStore } = this.#deps;
-    const file = recoveryStore.data.passkeyFile;
+    const file = recoveryStore.head.passkeyFile;
     const home = homeGroupIn(all, homeServer);
     // A backup has brought it into the app or onto a site, where it counts as another device's.
-    if (homeServer === undefined) recoveryStore.data.passkeyFile = undefined;
+    if (homeServer === undefined) recoveryStore.change({ passkeyFile: undefined });
     // Without the server's group this device may have been retired, and the file be its successor's.
     if (file !== undefined && home !== undefined) {
       const hasMoved = file.passkey.origin !== homeServer?.origin;
@@ -84,33 +83,45 @@ export class PasskeyKeeper {
     }
   }
 
+  /** Each group's step reads only that group's part of `file`. */
   async #follow(file: PasskeyFile, all: readonly ActiveMembership[]): Promise<void> {
-    const { passkey } = file;
+    const { recoveryStore, settingsStore } = this.#deps;
+    const passkey = (): PasskeyState => (recoveryStore.head.passkeyFile ?? file).passkey;
     for (const group of all) {
       const { origin, session, status } = group;
-      const [entry, title] = [passkey.entries[origin], groupTitleOf(status)];
-      if (
-        entry !== undefined &&
-        title !== null &&
-        title !== entry.title &&
-        status.progress === null
-      ) {
-        entry.title = title;
-        passkey.version += 1;
+      const { entries, version } = passkey();
+      const entry = entries[origin];
+      if (entry !== undefined && status.progress === null) {
+        const title = groupTitleOf(status) ?? entry.title;
+        // The entries of a restored file get their relays once the group's notes are read.
+        const isKnown = !this.#isRestoring(origin) && isCoverable(group) && admitsTo(file, group);
+        const relays = entry.relays ?? (isKnown ? relayUrlsOf(status) : undefined);
+        recoveryStore.changePasskey({
+          entries: { ...entries, [origin]: { ...entry, title, relays } },
+          version: version + Number(title !== entry.title),
+        });
       }
       if (!this.#needsEntry(file, group)) continue;
       const made = await makeRecoveryEntry(group, this.#deps);
       if (made === null) continue;
       const invites = [...(file.groups[origin]?.invites ?? []), made.invite];
-      file.groups[origin] = { invites, carriers: [], stayedOutAt: stayedOutAtOf(session.settings) };
-      putEntry(passkey, file.box, made.entry, relayUrlsOf(status));
-      this.#deps.recoveryStore.save();
+      const stayedOutAt = stayedOutAtOf(session.settings);
+      settingsStore.store.batch(() => {
+        recoveryStore.cover(file.box, origin, { invites, carriers: [], stayedOutAt });
+        recoveryStore.changePasskey(
+          withEntry(passkey(), file.box, made.entry, relayUrlsOf(status)),
+        );
+      });
     }
-    for (const [origin, { invite }] of Object.entries(passkey.entries)) {
-      if (this.#isInOrJoining(origin, invite)) continue;
-      delete passkey.entries[origin];
-      passkey.version += 1;
-    }
+    const entries = Object.entries(passkey().entries);
+    const kept = entries.filter(([origin, { invite }]) => this.#isInOrJoining(origin, invite));
+    const version = passkey().version + entries.length - kept.length;
+    recoveryStore.changePasskey({ entries: Object.fromEntries(kept), version });
+  }
+
+  #isRestoring(origin: string): boolean {
+    const progress = this.#deps.recoveryStore.progressIn(origin);
+    return progress?.isDone === false && progress.isRead !== true;
   }
 
   #needsEntry(file: PasskeyFile, group: ActiveMembership): boolean {
@@ -118,22 +129,20 @@ export class PasskeyKeeper {
     if (file.withheld?.includes(session.ref) === true || status.progress !== null) return false;
     if (isRevokedIn(file, group) || !isCoverable(group)) return false;
     const entry = file.passkey.entries[origin];
-    const progress = this.#deps.recoveryStore.data.restoring?.groups[origin];
-    if (progress?.isDone === false && progress.isRead !== true) return entry === undefined;
+    if (this.#isRestoring(origin)) return entry === undefined;
     if (entry === undefined || !admitsTo(file, group)) return true;
     // A link names the group's relays, and says whether the user stays out.
     const relays = relayUrlsOf(status);
-    entry.relays ??= [...relays];
     const wasOut = file.groups[origin]?.stayedOutAt !== undefined;
     const isOut = stayedOutAtOf(session.settings) !== undefined;
-    return wasOut !== isOut || (relays.length > 0 && !isDeepEqual(relays, entry.relays));
+    return wasOut !== isOut || (relays.length > 0 && !isDeepEqual(relays, entry.relays ?? relays));
   }
 
   #isInOrJoining(origin: string, invite: string): boolean {
     const { manager, recoveryStore, settingsStore } = this.#deps;
     return (
       manager.membershipsIn(origin).length > 0 ||
-      recoveryStore.data.restoring?.groups[origin]?.isDone === false ||
+      recoveryStore.progressIn(origin)?.isDone === false ||
       settingsStore.joins().some(({ inviteLink }) => inviteKeyOf(inviteLink ?? '') === invite)
     );
   }
@@ -141,7 +150,7 @@ export class PasskeyKeeper {
   /** Null if the server is known to have the present version, or this device can't give it one. */
   #dueUpload(all: readonly ActiveMembership[]) {
     const { homeServer, recoveryStore } = this.#deps;
-    const [file, home] = [recoveryStore.data.passkeyFile, homeGroupIn(all, homeServer)];
+    const [file, home] = [recoveryStore.head.passkeyFile, homeGroupIn(all, homeServer)];
     if (file === undefined || home === undefined || file.passkey.isTakenOver === true) return null;
     const { passkey } = file;
     const vouching = passkey.entries[home.origin];
@@ -158,28 +167,31 @@ export class PasskeyKeeper {
     const due = this.#dueUpload(all);
     if (due === null) return DONE;
     const { file, home, server, vouching, wanted } = due;
-    const { passkey } = file;
+    const [{ passkey }, { recoveryStore, settingsStore }] = [file, this.#deps];
     // A version that has left the device must never get other content.
-    const isSaved = await this.#deps.recoveryStore.whenDurable();
+    const isSaved = await settingsStore.store.whenDurable();
     if (isSaved && passkey.readBack !== passkey.version)
       await upload(file, passkey, vouching, server.pass);
     const stored = await download(passkey);
     if (stored.ok && stored.value.version >= passkey.version) {
-      if (stored.value.version > passkey.version) this.#yieldToSuccessor(file, home);
-      else passkey.readBack = passkey.version;
+      if (stored.value.version > passkey.version)
+        settingsStore.store.batch(() => this.#yieldToSuccessor(file, home));
+      else recoveryStore.changePasskey({ readBack: passkey.version });
       this.#confirmed = wanted;
       return DONE;
     }
-    if (stored.ok || stored.error === 'missing') passkey.readBack = undefined;
+    if (stored.ok || stored.error === 'missing')
+      recoveryStore.changePasskey({ readBack: undefined });
     return LATER;
   }
 
-  #yieldToSuccessor({ groups, passkey }: PasskeyFile, home: ActiveMembership): void {
+  #yieldToSuccessor({ box, groups, passkey }: PasskeyFile, home: ActiveMembership): void {
+    const { recoveryStore } = this.#deps;
     for (const [origin, { since }] of Object.entries(passkey.entries)) {
       // The server may lack this entry. A group that only carries itself is not restorable, and so gets a note.
       if (since > (passkey.readBack ?? 0) && origin !== home.origin && groups[origin] !== undefined)
-        groups[origin].carriers = [origin];
+        recoveryStore.cover(box, origin, { ...groups[origin], carriers: [origin] });
     }
-    Object.assign(passkey, { entries: {}, isTakenOver: true });
+    recoveryStore.changePasskey({ entries: {}, isTakenOver: true });
   }
 }

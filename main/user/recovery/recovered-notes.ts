@@ -18,7 +18,8 @@ import * as v from 'valibot';
 import type { RecoveryContext, RestoreInProgress } from './recovery-file-store.ts';
 
 interface Cursor {
-  readonly restoring: RestoreInProgress;
+  /** Names the restore. */
+  readonly restore: string;
   /** The final notes before it are applied. */
   readonly from: Seq;
   /** A pending note is read each time. Applying it again would cause the next reconciliation, without end. */
@@ -36,7 +37,8 @@ export async function applyRecoveredNotes(
 ): Promise<void> {
   const { origin, peer, status } = group;
   const known = cursors.get(peer);
-  const cursor = known?.restoring === restoring ? known : undefined;
+  const restore = `${restoring.since} ${restoring.secret}`;
+  const cursor = known?.restore === restore ? known : undefined;
   const applied = new Set(cursor?.applied);
   const query = { secret: bytesOfHex(restoring.secret), from: cursor?.from ?? 1 };
   const own = devicesOf(personKeyOf(status), status.members);
@@ -62,5 +64,5 @@ export async function applyRecoveredNotes(
     ),
   ];
   (await devices.load()).applyRecovered(group, rows);
-  cursors.set(peer, { restoring, from: status.commit + 1, applied });
+  cursors.set(peer, { restore, from: status.commit + 1, applied });
 }

@@ -38,16 +38,17 @@ export class RecoveryFileMaker {
 
   /** Makes a file, which is valid from now on. Earlier files stay valid until {@link confirmSaved} is called. */
   async make(all: readonly ActiveMembership[]): Promise<Result<NewRecoveryFile, PeerError>> {
-    const { recoveryStore } = this.#deps;
+    const { recoveryStore, settingsStore } = this.#deps;
     const secret = secureRandomBytes(KEY_BYTES);
     const madeAt = wallNow();
-    const draft: KnownRecoveryFile = { madeAt, box: x25519PublicKeyOf(secret), groups: {} };
+    let draft: KnownRecoveryFile = { madeAt, box: x25519PublicKeyOf(secret), groups: {} };
     const groups: RecoveryEntry[] = [];
     for (const group of all.filter(isCoverable)) {
       const made =
         groups.length < RECOVERY_GROUPS_MAX ? await makeRecoveryEntry(group, this.#deps) : null;
       if (made === null) continue;
-      draft.groups[group.origin] = { invites: [made.invite], carriers: [] };
+      const covered = { invites: [made.invite], carriers: [] };
+      draft = { ...draft, groups: { ...draft.groups, [group.origin]: covered } };
       groups.push(made.entry);
       await writeFileNote(group, draft, made.invite);
     }
@@ -57,29 +58,34 @@ export class RecoveryFileMaker {
     const text = await sealRecoveryFile(content, words, t.recovery.heading);
     recoveryStore.addUnconfirmed(draft);
     this.#draft = draft;
-    await recoveryStore.whenDurable();
+    await settingsStore.store.whenDurable();
     return ok({ text, words, opens: groups.map(({ title }) => title) });
   }
 
   /** Called once the user has saved the new file. Revokes all other files, except that of this device's passkey. */
   async confirmSaved(all: readonly ActiveMembership[]): Promise<void> {
-    const draft = this.#draft;
-    if (draft === null) return;
-    Object.assign(this.#deps.recoveryStore.data, { file: draft, unconfirmed: [] });
-    this.#draft = null;
-    this.#deps.recoveryStore.save();
+    const file = this.#takeDraft();
+    if (file === null) return;
+    this.#deps.recoveryStore.change({ file, unconfirmed: [] });
     await revokeUnknownInvites(all, this.#deps.recoveryStore.files);
   }
 
   /** Revokes the new file. Call it only if that can't have left the app. */
   async discard(all: readonly ActiveMembership[]): Promise<void> {
-    const draft = this.#draft;
+    const draft = this.#takeDraft();
     if (draft === null) return;
-    const { data } = this.#deps.recoveryStore;
-    data.unconfirmed = data.unconfirmed?.filter((file) => file !== draft);
-    this.#draft = null;
     for (const group of all)
       await revokeRecoveryInvites(group, (key) => holdsInvite(draft, group.origin, key));
+    const { recoveryStore } = this.#deps;
+    const unconfirmed = recoveryStore.head.unconfirmed?.filter(({ box }) => box !== draft.box);
+    recoveryStore.change({ unconfirmed });
+  }
+
+  /** With the groups that have been added to it since. */
+  #takeDraft(): KnownRecoveryFile | null {
+    const draft = this.#draft;
+    this.#draft = null;
+    return draft && (this.#deps.recoveryStore.fileWith(draft.box) ?? draft);
   }
 
   /** Adds the later group `newer` to the recovery file, by a note with an invite in some of the groups that the file already covers. */
@@ -103,8 +109,12 @@ export class RecoveryFileMaker {
     }
     if (stored.length === 0) return revokeRecoveryInvites(newer, (key) => key === made.invite);
     const invites = [...(file.groups[newer.origin]?.invites ?? []), made.invite];
-    file.groups[newer.origin] = { invites, carriers: stored, stayedOutAt: made.entry.stayedOutAt };
-    this.#deps.recoveryStore.save();
+    const { stayedOutAt } = made.entry;
+    this.#deps.recoveryStore.cover(file.box, newer.origin, {
+      invites,
+      carriers: stored,
+      stayedOutAt,
+    });
   }
 }
 

@@ -1,7 +1,8 @@
 /** What this device knows of the user's recovery file. Except during a restore it holds nothing that opens a group. */
 import type { PeerError } from '../../../shared/model.ts';
+import type { Inferred } from '../../../shared/util/inferred.ts';
 import type { Result } from '../../../shared/util/result.ts';
-import { StoredDocument } from '../../groups/store/stored-document.ts';
+import { SplitTable } from '../../groups/store/split-table.ts';
 import type { LazyDeviceService } from '../devices/lazy-device-service.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import * as v from 'valibot';
@@ -108,12 +109,12 @@ const schema = v.object({
   withheld: v.optional(v.array(v.string())),
 });
 
-export type KnownRecoveryFile = v.InferOutput<typeof file>;
-export type PasskeyState = v.InferOutput<typeof passkey>;
-export type PasskeyFile = v.InferOutput<typeof passkeyFile>;
-export type GroupProgress = v.InferOutput<typeof progress>;
-export type RestoreInProgress = v.InferOutput<typeof restoring>;
-type RecoveryState = v.InferOutput<typeof schema>;
+export type KnownRecoveryFile = Inferred<typeof file>;
+export type PasskeyState = Inferred<typeof passkey>;
+export type PasskeyFile = Inferred<typeof passkeyFile>;
+export type GroupProgress = Inferred<typeof progress>;
+export type RestoreInProgress = Inferred<typeof restoring>;
+type RecoveryState = Inferred<typeof schema>;
 
 /** The club server that a page came from. */
 export interface HomeServer {
@@ -133,48 +134,83 @@ export interface RecoveryContext extends ServiceDeps {
 }
 
 /** A damaged store is replaced by one without a recovery file, so no group is added to any file. */
-export class RecoveryFileStore extends StoredDocument<RecoveryState> {
+export class RecoveryFileStore extends SplitTable<RecoveryState> {
   readonly #jobs: ServiceDeps['jobs'];
 
   constructor({ jobs, settingsStore }: ServiceDeps) {
     const empty = { file: null, restoring: null, refused: [], isOfferDismissed: false };
     const failSafe = (): RecoveryState => ({ ...empty, withheld: settingsStore.refs() });
-    super(settingsStore.store, { name: 'recovery', schema, empty, failSafe });
+    super(settingsStore.store, { name: 'recovery', schema, split: {}, empty, failSafe });
     this.#jobs = jobs;
   }
 
   /** All files that this device keeps up to date. */
   get files(): readonly KnownRecoveryFile[] {
-    const { file, passkeyFile, unconfirmed = [] } = this.data;
+    const { file, passkeyFile, unconfirmed = [] } = this.head;
     return [file ?? [], passkeyFile ?? [], unconfirmed].flat();
   }
 
+  /** `box` is the file's public key. */
+  fileWith(box: string): KnownRecoveryFile | undefined {
+    return this.files.find((known) => known.box === box);
+  }
+
   addUnconfirmed(made: KnownRecoveryFile): void {
-    const { seenBoxes = [], unconfirmed = [] } = this.data;
-    this.data.unconfirmed = [...unconfirmed, made].slice(-UNCONFIRMED_MAX);
-    this.data.seenBoxes = [...seenBoxes, made.box];
+    const { seenBoxes = [], unconfirmed = [] } = this.head;
+    this.change({
+      unconfirmed: [...unconfirmed, made].slice(-UNCONFIRMED_MAX),
+      seenBoxes: [...seenBoxes, made.box],
+    });
+  }
+
+  /** Stores how the file with the public key `box` opens a group. */
+  cover(box: string, origin: string, entry: Inferred<typeof covered>): void {
+    const edit = <File extends KnownRecoveryFile>(known: File): File =>
+      known.box === box ? { ...known, groups: { ...known.groups, [origin]: entry } } : known;
+    const { file, passkeyFile, unconfirmed } = this.head;
+    this.change({
+      file: file && edit(file),
+      passkeyFile: passkeyFile && edit(passkeyFile),
+      unconfirmed: unconfirmed?.map(edit),
+    });
+  }
+
+  changePasskey(fields: Partial<PasskeyState>): void {
+    const { passkeyFile: known } = this.head;
+    if (known) this.change({ passkeyFile: { ...known, passkey: { ...known.passkey, ...fields } } });
+  }
+
+  progressIn(origin: string): GroupProgress | undefined {
+    return this.head.restoring?.groups[origin];
+  }
+
+  changeProgress(origin: string, fields: Partial<GroupProgress>): void {
+    const { restoring } = this.head;
+    if (restoring === null) return;
+    const next = { title: '', invite: '', isDone: false, ...restoring.groups[origin], ...fields };
+    this.change({ restoring: { ...restoring, groups: { ...restoring.groups, [origin]: next } } });
   }
 
   /** The refs of the groups that a restored file must not get. */
-  get withheld(): string[] {
-    const { data } = this;
-    return (data.file ?? data.passkeyFile ?? data).withheld ?? [];
+  get withheld(): readonly string[] {
+    const { head } = this;
+    return (head.file ?? head.passkeyFile ?? head).withheld ?? [];
   }
 
   /** Ends the present passkey, in one transaction. */
   replacePasskey(next: PasskeyFile | undefined): Promise<Result<null, PeerError>> {
-    return this.transactDurably(() => {
+    return this.store.transactDurably(() => {
       this.setPasskey(next);
       return null;
     });
   }
 
-  /** Like {@link replacePasskey}, but it stores only the jobs that revoke the present one. */
+  /** Like {@link replacePasskey}, within the caller's transaction. */
   setPasskey(next: PasskeyFile | undefined): void {
-    const { passkeyFile: last } = this.data;
+    const { passkeyFile: last } = this.head;
     if (last !== undefined && last.box !== next?.box)
       for (const [group, { invites }] of Object.entries(last.groups))
         this.#jobs.add({ kind: 'revocation', group, invites: [...invites] });
-    this.data.passkeyFile = next;
+    this.change({ passkeyFile: next });
   }
 }

@@ -50,15 +50,11 @@ export class RecoveryService {
   #boxes: Readonly<Record<GroupRef, readonly string[]>> = {};
 
   constructor(deps: Omit<RecoveryContext, 'recoveryStore'>) {
-    const store = new RecoveryFileStore(deps);
-    this.#deps = { ...deps, recoveryStore: store };
+    this.#deps = { ...deps, recoveryStore: new RecoveryFileStore(deps) };
     this.reconciler = new Reconciler({
       ...deps,
       reconcile: () => this.#reconcileNow(),
-      save: () => {
-        store.save();
-        this.#updateView();
-      },
+      save: () => this.#updateView(),
     });
     this.#maker = lazy(
       async () => new (await import('./recovery-file-maker.ts')).RecoveryFileMaker(this.#deps),
@@ -74,7 +70,7 @@ export class RecoveryService {
 
   /** Whether a restore is under way. */
   get needsReconcile(): boolean {
-    return this.#deps.recoveryStore.data.restoring !== null;
+    return this.#deps.recoveryStore.head.restoring !== null;
   }
 
   /** See `DeviceServiceDeps.recoveryBoxesOf`. */
@@ -90,7 +86,7 @@ export class RecoveryService {
   onOpenFailed(link: string): void {
     if (!this.needsReconcile) return;
     void this.reconciler.command(async () =>
-      (await import('./restorer.ts')).markRefused(this.#deps.recoveryStore, link),
+      (await import('./restorer.ts')).markRefused(this.#deps, link),
     );
   }
 
@@ -110,10 +106,11 @@ export class RecoveryService {
 
   async revokeRecoveryFiles({ keepsOwn }: Args<'revokeRecoveryFiles'>): Promise<null> {
     await this.reconciler.command(async () => {
-      const { data } = this.#deps.recoveryStore;
-      if (!keepsOwn) data.file = null;
-      data.unconfirmed = [];
-      await revokeUnknownInvites(this.#joinedGroups(), this.#deps.recoveryStore.files);
+      const { recoveryStore } = this.#deps;
+      const { file, passkeyFile } = recoveryStore.head;
+      const kept = keepsOwn ? file : null;
+      await revokeUnknownInvites(this.#joinedGroups(), [kept ?? [], passkeyFile ?? []].flat());
+      recoveryStore.change({ file: kept, unconfirmed: [] });
     });
     return null;
   }
@@ -141,11 +138,13 @@ export class RecoveryService {
     notice,
   }: Args<'dismissRecoveryNotice'>): Promise<null> {
     await this.reconciler.command(() => {
-      const { data } = this.#deps.recoveryStore;
-      if (notice === 'sole-admin') data.staysSoleAdmin = [...(data.staysSoleAdmin ?? []), group];
-      // The question to a sole admin includes the offer, which would otherwise take its place.
-      if (notice === 'refused') data.refused = [];
-      else data.isOfferDismissed = true;
+      const { recoveryStore } = this.#deps;
+      const { staysSoleAdmin = [] } = recoveryStore.head;
+      recoveryStore.change({
+        ...(notice === 'sole-admin' && { staysSoleAdmin: [...staysSoleAdmin, group] }),
+        // The question to a sole admin includes the offer, which would otherwise take its place.
+        ...(notice === 'refused' ? { refused: [] } : { isOfferDismissed: true }),
+      });
     });
     return null;
   }
@@ -207,8 +206,8 @@ export class RecoveryService {
       const rekeyed = await rekeyCopy(session, this.#deps.settingsStore);
       if (!rekeyed.ok) return rekeyed;
       // The installation id is renewed only once, not for each group.
-      if (this.#deps.recoveryStore.data.isCopy !== true) this.#deps.devices.loaded?.renewId();
-      this.#deps.recoveryStore.data.isCopy = true;
+      if (this.#deps.recoveryStore.head.isCopy !== true) this.#deps.devices.loaded?.renewId();
+      this.#deps.recoveryStore.change({ isCopy: true });
       // If that fails, the group's card says why.
       await session.opener.reopenGroup();
       return rekeyed;
@@ -253,8 +252,8 @@ export class RecoveryService {
       await advanceRestore(this.#deps, all);
     }
     await relearnFiles(this.#deps.recoveryStore, this.#joinedGroups());
-    const { data, files } = this.#deps.recoveryStore;
-    const { passkeyFile } = data;
+    const { files, head } = this.#deps.recoveryStore;
+    const { passkeyFile } = head;
     for (const file of files)
       if (file !== passkeyFile || passkeyFile.passkey.isTakenOver === true)
         await this.#addNewerGroups(file);
@@ -267,9 +266,9 @@ export class RecoveryService {
   /** Has the synced values sent to a file that is new to a group. A restored device first reads those that are there. */
   async #updateBoxes(): Promise<void> {
     const { devices, onBoxesChanged, recoveryStore } = this.#deps;
-    const { files, data } = recoveryStore;
+    const { files } = recoveryStore;
     const entries = (files.length === 0 ? [] : this.#joinedGroups()).flatMap((group) => {
-      const progress = data.restoring?.groups[group.origin];
+      const progress = recoveryStore.progressIn(group.origin);
       if (progress?.isDone === false && progress.isRead !== true) return [];
       const { ref } = group.session;
       const opening = files.filter(
@@ -285,7 +284,7 @@ export class RecoveryService {
   }
 
   async #addNewerGroups(file: KnownRecoveryFile): Promise<void> {
-    const { restoring } = this.#deps.recoveryStore.data;
+    const { restoring } = this.#deps.recoveryStore.head;
     const all = this.#joinedGroups();
     const restorable = this.#restorableIds(file, all);
     const covered = all.filter((group) => restorable.has(group.origin) && isCoverable(group));
@@ -306,7 +305,7 @@ export class RecoveryService {
     if (home === undefined) return undefined;
     const { status } = home;
     const userName = selfMemberOf(status)?.name ?? '';
-    const passkey = recoveryStore.data.passkeyFile?.passkey;
+    const passkey = recoveryStore.head.passkeyFile?.passkey;
     if (passkey === undefined || passkey.origin !== homeServer?.origin) {
       // A server that was removed from its group hears of no new invite.
       const hasServer = status.members.some(
@@ -317,7 +316,7 @@ export class RecoveryService {
     }
     const isStored = passkey.readBack === passkey.version || passkey.isTakenOver === true;
     if (!isStored) return { userName, state: 'saving' };
-    const restorable = this.#restorableIds(recoveryStore.data.passkeyFile ?? null, all);
+    const restorable = this.#restorableIds(recoveryStore.head.passkeyFile ?? null, all);
     const missed = all.filter(({ origin }) => !restorable.has(origin));
     const misses = missed.map(({ session }) => session.card().name).sort();
     if (passkey.isBackupEligible === undefined) return { userName, state: 'unchecked', misses };
@@ -328,8 +327,8 @@ export class RecoveryService {
   #updateView(): void {
     const { manager } = this.#deps;
     if (manager.isShutDown) return;
-    const { data, files } = this.#deps.recoveryStore;
-    const { file, isOfferDismissed, refused, unconfirmed = [] } = data;
+    const { files, head } = this.#deps.recoveryStore;
+    const { file, isOfferDismissed, refused, staysSoleAdmin = [], unconfirmed = [] } = head;
     const all = this.#joinedGroups();
     const restorable = this.#restorableIds(file, all);
     const namesOf = (groups: readonly ActiveMembership[]): string[] =>
@@ -348,8 +347,8 @@ export class RecoveryService {
       ),
       hasUnconfirmedFile: unconfirmed.some((one) => this.#restorableIds(one, all).size > 0),
       isOfferDismissed,
-      staysSoleAdmin: this.#deps.recoveryStore.data.staysSoleAdmin ?? [],
-      refused: [...refused],
+      staysSoleAdmin,
+      refused,
     };
     if (isDeepEqual(view, this.#view)) return;
     this.#view = view;

@@ -25,12 +25,7 @@ import type { UnlockedFile } from './file-preview.ts';
 import { applyRecoveredNotes } from './recovered-notes.ts';
 import { leadsToInternet, type RecoveryContent, type RecoveryEntry } from './recovery-file.ts';
 import { openRecoveryNote } from './recovery-note.ts';
-import type {
-  GroupProgress,
-  RecoveryContext,
-  RecoveryFileStore,
-  RestoreInProgress,
-} from './recovery-file-store.ts';
+import type { GroupProgress, RecoveryContext, RestoreInProgress } from './recovery-file-store.ts';
 
 /** Timeout of a restore, in case a group never answers. The file's private key is then deleted from this device; milliseconds. */
 const RESTORE_TIMEOUT_MS = 30 * DAY_MS;
@@ -40,10 +35,9 @@ export async function beginRestore(
   deps: RecoveryContext,
   { groups, madeAt, passkey, secret }: UnlockedFile,
   choices: Pick<RestoreInProgress, 'beginsLocally' | 'retires'>,
-  withheld: GroupRef[],
+  withheld: readonly GroupRef[],
 ): Promise<boolean> {
   const { homeServer, manager, recoveryStore, settingsStore } = deps;
-  const { data } = recoveryStore;
   // An earlier attempt that has found nobody in the local network must not stand in the way.
   for (const { inviteLink, ref, stayedOutAt } of settingsStore.joins()) {
     const session = stayedOutAt === UNKNOWN_CHOICE_AT ? manager.get(ref) : null;
@@ -55,19 +49,21 @@ export async function beginRestore(
   }
   const file = { madeAt, box: x25519PublicKeyOf(bytesOfHex(secret)), groups: {}, withheld };
   if (passkey !== undefined) {
-    const { putEntry } = await import('./passkey-file.ts');
-    for (const entry of groups) putEntry(passkey, file.box, entry);
+    const { withEntry } = await import('./passkey-file.ts');
+    for (const entry of groups) passkey = withEntry(passkey, file.box, entry);
   }
   // The window shows the first join, and the club's server is the one member that admits at once.
   const isHome = ({ group }: RecoveryEntry): number =>
     Number(homeServer?.isOwnGroup(group) === true);
   const homeFirst = groups.toSorted((a, b) => isHome(b) - isHome(a));
   const devices = await deps.devices.load();
-  const stored = await recoveryStore.transactDurably(() => {
-    if (passkey === undefined) data.file = file;
+  const stored = await settingsStore.store.transactDurably(() => {
+    if (passkey === undefined) recoveryStore.change({ file });
     else recoveryStore.setPasskey({ ...file, passkey });
-    data.restoring = { since: wallNow(), secret, ...choices, groups: {} };
-    data.refused = [];
+    recoveryStore.change({
+      restoring: { since: wallNow(), secret, ...choices, groups: {} },
+      refused: [],
+    });
     devices.joinGroups(trackOffers(deps, homeFirst, []));
   });
   return stored.ok;
@@ -84,40 +80,45 @@ export async function advanceRestore(
   deps: RecoveryContext,
   all: readonly ActiveMembership[],
 ): Promise<void> {
-  const { data } = deps.recoveryStore;
-  const { restoring } = data;
+  const { recoveryStore } = deps;
+  const { restoring } = recoveryStore.head;
   if (restoring === null) return;
   await endJoinsRefusedByMail(deps, restoring);
   for (const group of all) {
-    const progress = restoring.groups[group.origin];
-    if (progress?.isDone === false)
-      progress.isDone = await tryFinishIn(deps, group, progress, restoring);
+    const progress = recoveryStore.progressIn(group.origin);
+    if (progress?.isDone === false && (await tryFinishIn(deps, group, progress, restoring)))
+      recoveryStore.changeProgress(group.origin, { isDone: true });
   }
   const hasTimedOut = Math.abs(wallNow() - restoring.since) > RESTORE_TIMEOUT_MS;
-  if (hasTimedOut || Object.values(restoring.groups).every(({ isDone }) => isDone))
-    data.restoring = null;
+  const groups = Object.values(recoveryStore.head.restoring?.groups ?? {});
+  if (hasTimedOut || groups.every(({ isDone }) => isDone))
+    recoveryStore.change({ restoring: null });
 }
 
 /** Call when a group has refused the join with `link`. Ends that group's restore, and lists the group as refused. */
-export function markRefused({ data }: RecoveryFileStore, link: string): void {
-  for (const progress of Object.values(data.restoring?.groups ?? {})) {
-    if (progress.isDone || progress.invite !== inviteKeyOf(link)) continue;
-    progress.isDone = true;
-    data.refused.push(progress.title);
-  }
+export function markRefused({ recoveryStore, settingsStore }: RecoveryContext, link: string): void {
+  const groups = Object.entries(recoveryStore.head.restoring?.groups ?? {});
+  settingsStore.store.batch(() => {
+    for (const [origin, { invite, isDone, title }] of groups) {
+      if (isDone || invite !== inviteKeyOf(link)) continue;
+      recoveryStore.changeProgress(origin, { isDone: true });
+      recoveryStore.change({ refused: [...recoveryStore.head.refused, title] });
+    }
+  });
 }
 
 /** Other joins outlast such a refusal, because anybody who has their link can post it. */
 async function endJoinsRefusedByMail(
-  { manager, recoveryStore, settingsStore }: RecoveryContext,
+  deps: RecoveryContext,
   restoring: RestoreInProgress,
 ): Promise<void> {
+  const { manager, settingsStore } = deps;
   const invites = Object.values(restoring.groups).flatMap(invitesOf);
   for (const { inviteLink, ref } of settingsStore.joins()) {
     const session = manager.get(ref);
     if (session?.phase.kind !== 'joining' || session.phase.mail !== 'refused') continue;
     if (inviteLink === null || !invites.includes(inviteKeyOf(inviteLink) ?? '')) continue;
-    markRefused(recoveryStore, inviteLink);
+    markRefused(deps, inviteLink);
     await manager.removeAndStop(session);
   }
 }
@@ -132,11 +133,10 @@ function trackOffers(
   entries: readonly RecoveryEntry[],
   carriers: readonly string[],
 ): readonly GroupOffer[] {
-  const { restoring } = recoveryStore.data;
+  const { restoring } = recoveryStore.head;
   if (restoring === null) return [];
   // The user may have made another file meanwhile.
   const box = x25519PublicKeyOf(bytesOfHex(restoring.secret));
-  const file = recoveryStore.files.find((known) => known.box === box);
   // Keep only the last entry for each group, because it has the newest addresses.
   const newest = new Map(entries.map((entry) => [entry.group, entry]));
   const offers = [];
@@ -146,16 +146,13 @@ function trackOffers(
     const earlierInvites = known === undefined ? [] : invitesOf(known);
     if (invite === null || earlierInvites.includes(invite)) continue;
     const isJoined = known !== undefined && manager.membershipsIn(group).length > 0;
-    restoring.groups[group] = isJoined
-      ? Object.assign(known, { invite, earlierInvites })
-      : { title, invite, earlierInvites, isDone: false };
-    recoveryStore.data.refused = recoveryStore.data.refused.filter((one) => one !== known?.title);
-    if (file !== undefined)
-      file.groups[group] = {
-        invites: [...earlierInvites, invite],
-        carriers: [...carriers],
-        stayedOutAt: entry.stayedOutAt,
-      };
+    const anew = !isJoined && { title, isRead: undefined, isDone: false };
+    recoveryStore.changeProgress(group, { invite, earlierInvites, ...anew });
+    recoveryStore.change({
+      refused: recoveryStore.head.refused.filter((one) => one !== known?.title),
+    });
+    const invites = [...earlierInvites, invite];
+    recoveryStore.cover(box, group, { invites, carriers, stayedOutAt: entry.stayedOutAt });
     // A group that worked in one network may work from anywhere by now, and the user may have said no to that.
     const mayGoOut = leadsToInternet(entry) && (carriers.length > 0 || !restoring.beginsLocally);
     const stayedOutAt = entry.stayedOutAt ?? (mayGoOut ? undefined : UNKNOWN_CHOICE_AT);
@@ -197,7 +194,7 @@ async function tryFinishIn(
   const haveAllLeft = earlier.length > 0 && earlier.every(({ departed }) => departed === true);
   const newer = await newerGroupsIn(group, bytesOfHex(restoring.secret));
   const devices = await deps.devices.load();
-  deps.recoveryStore.batch(() => devices.joinGroups(trackOffers(deps, newer, [origin])));
+  deps.settingsStore.store.batch(() => devices.joinGroups(trackOffers(deps, newer, [origin])));
   if (isRestored && haveAllLeft) {
     // The member who has admitted this device had not heard yet that the user has left.
     await deps.leaving.leave(session);
@@ -205,7 +202,8 @@ async function tryFinishIn(
   }
   await applyRecoveredNotes(deps, group, restoring);
   if (peer.notes.isClosed) return false;
-  if (hasReachedPeersCommit || livePeers.length === 0) progress.isRead = true;
+  if (hasReachedPeersCommit || livePeers.length === 0)
+    deps.recoveryStore.changeProgress(origin, { isRead: true });
   const { staysOut, stayedOutAt } = session.settings ?? {};
   const takesPart = hasReachedPeersCommit && staysOut === true && stayedOutAt === UNKNOWN_CHOICE_AT;
   if (takesPart && !(await session.reach.endStayingOut()).ok) return false;
