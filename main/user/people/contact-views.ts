@@ -32,7 +32,7 @@ export function addingStateOf(
   target: ActiveMembership | null,
 ): AddingState {
   if (contacts.some(({ carrier }) => carrier.origin === target?.origin)) return 'member';
-  const isInvited = context.store.data.sent.some(
+  const isInvited = context.store.head.sent.some(
     (sent) =>
       sent.group === target?.origin && sent.isWithdrawn !== true && isSentToAny(sent, contacts),
   );

@@ -7,7 +7,7 @@ import type { PeopleContext } from './people-context.ts';
 
 /** With one group there is nothing to link, and nothing is published. */
 export async function publishDeviceProofs(context: PeopleContext): Promise<void> {
-  const { book, devices, store } = context;
+  const { book, devices, settingsStore, store } = context;
   const isWithheld = ({ session }: ActiveMembership): boolean => devices.isWithheld(session.ref);
   const shared = book.groups.filter((group) => !isWithheld(group));
   const lacking = shared.filter(({ status }) => {
@@ -18,11 +18,12 @@ export async function publishDeviceProofs(context: PeopleContext): Promise<void>
   // The device may have become a stranger's by a link. Its earlier groups must not lead to that person.
   const isProvenIn = ({ origin, status }: ActiveMembership, secret: string): boolean =>
     selfMemberOf(status)?.deviceId === signDeviceProof(secret, origin, status.key).id;
-  const known = store.data.secret;
+  const known = store.head.secret;
   const isUsable =
     known !== undefined && !book.groups.some((one) => isWithheld(one) && isProvenIn(one, known));
-  const secret = (store.data.secret = isUsable ? known : createDeviceKey().secret);
-  if (!store.save()) return;
+  const secret = isUsable ? known : createDeviceKey().secret;
+  store.change({ secret });
+  if (!settingsStore.store.flush()) return;
   const colour = ownColourOf(context, shared);
   await Promise.all(
     lacking.map(({ origin, peer, status }) => {

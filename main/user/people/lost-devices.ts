@@ -108,7 +108,7 @@ export async function lockOut(context: PeopleContext, args: Args<'lockOut'>): Pr
   if (lost.some(mayRemove)) {
     const everywhere = new Set(lost.flatMap((contact) => book.possibly(contact)));
     const contacts = [...everywhere].filter((one) => one !== heir);
-    const invitations = store.data.sent.filter((sent) => isSentToAny(sent, contacts));
+    const invitations = store.head.sent.filter((sent) => isSentToAny(sent, contacts));
     // She has seen these, and needs no warning of them.
     const unticked = contacts.filter((one) => !lost.includes(one)).flatMap(deviceKeysOf);
     const warnings = unticked.map(ownReportIdOf);
@@ -140,16 +140,16 @@ function originalIn(carrier: ActiveMembership, lost: readonly Contact[]): Contac
     .toSorted((a, b) => rank(a) - rank(b))[0];
 }
 
-export function applyLostReport(
+export function withLostReport(
   inbox: PeopleInbox,
   author: PeerKey,
   devices: readonly PeerKey[],
-): void {
-  for (const device of devices) {
-    const reported = inbox.lost.filter((report) => report.author === author);
-    if (reported.length < REPORTS_PER_AUTHOR_MAX && reported.every((one) => one.device !== device))
-      inbox.lost.push({ author, device });
-  }
+): PeopleInbox {
+  const reported = inbox.lost.filter((report) => report.author === author);
+  const added = [...new Set(devices)]
+    .filter((device) => reported.every((one) => one.device !== device))
+    .slice(0, Math.max(0, REPORTS_PER_AUTHOR_MAX - reported.length));
+  return { ...inbox, lost: [...inbox.lost, ...added.map((device) => ({ author, device }))] };
 }
 
 /** Somebody's word that a member's device is lost. `id` names the two, so that a dismissal silences nobody else. */
@@ -199,7 +199,7 @@ function reportsOf(context: PeopleContext): readonly Report[] {
             ? { id: ownReportIdOf(device.key), contact, by: null }
             : { id: `${device.key} ${by.person}`, contact, by: nameOf(by) },
         )
-        .filter(({ id }) => !store.data.dismissed.includes(id));
+        .filter(({ id }) => !store.head.dismissed.includes(id));
     });
   });
 }
@@ -225,7 +225,8 @@ export function dismissWarning(context: PeopleContext, id: string): void {
   const reports = reportsOf(context);
   const warned = reports.find((report) => report.id === id)?.contact;
   const places = warned === undefined ? [] : context.book.everywhere(warned);
-  for (const report of reports)
-    if (places.some((place) => isSameContact(place, report.contact)))
-      context.store.data.dismissed.push(report.id);
+  const seen = reports.filter(({ contact }) =>
+    places.some((place) => isSameContact(place, contact)),
+  );
+  context.store.dismiss(seen.map((report) => report.id));
 }

@@ -53,9 +53,12 @@ export async function beginJobs(
 
 export async function workOn(context: PeopleContext, job: PeopleJob): Promise<Attempt> {
   if (job.kind === 'distrust') {
-    const { data } = context.store;
-    for (const sent of data.sent) if (job.invitations.includes(sent.id)) takeBack(context, sent);
-    data.dismissed = [...new Set([...data.dismissed, ...job.warnings])];
+    const { settingsStore, store } = context;
+    settingsStore.store.batch(() => {
+      for (const sent of store.head.sent)
+        if (job.invitations.includes(sent.id)) takeBack(context, sent);
+      store.dismiss(job.warnings);
+    });
     return DONE;
   }
   if (job.kind === 'keep-out') return keepOut(context, job);
@@ -107,10 +110,10 @@ async function retireDevices(
   carrier: ActiveMembership,
   { group, heir, person }: JobOf<'lock-out'>,
 ): Promise<Attempt> {
-  const { jobs, store } = context;
+  const { jobs, settingsStore } = context;
   const lockedOut = await carrier.peer.persons.lockOut(person);
   if (!lockedOut.ok) return attemptOf(lockedOut);
-  store.batch(() => {
+  settingsStore.store.batch(() => {
     for (const earlier of jobs.of('keep-out'))
       if (earlier.group === group && earlier.person === person) jobs.cancel(earlier);
     jobs.add({ kind: 'keep-out', group, person, until: wallNow() + LIFETIME_MS });

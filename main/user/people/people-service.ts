@@ -10,6 +10,7 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { InvitationThrottle } from '../../groups/invitation-throttle.ts';
 import { notReady } from '../../groups/error-text.ts';
+import { PROGRESS_DELAY_MS } from '../../groups/store/user-store.ts';
 import {
   type ActiveMembership,
   afterRestarts,
@@ -25,12 +26,12 @@ import type { JobOf } from '../jobs/job.ts';
 import { addingStateOf, contactViewsOf } from './contact-views.ts';
 import { publishDeviceProofs } from './device-proofs.ts';
 import {
-  applyLostReport,
   dismissWarning,
   lockOut,
   lostWarningsOf,
   removePeople,
   standingViewsOf,
+  withLostReport,
 } from './lost-devices.ts';
 import {
   carriesProfile,
@@ -43,7 +44,6 @@ import { PeopleStore } from './people-store.ts';
 import { ProfileKeeper } from './profile-keeper.ts';
 import {
   accept,
-  applyInvitation,
   closeSettled,
   joinInvited,
   markAnswered,
@@ -51,6 +51,7 @@ import {
   offerViewOf,
   shownOffer,
   subjectOf,
+  withInvitation,
   writeClaim,
 } from './received-invitations.ts';
 import {
@@ -83,21 +84,23 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     this.reconciler = new Reconciler({
       ...deps,
       reconcile: () => this.#reconcileNow(),
-      save: () => store.save(),
       hasTaskTimeout: true,
       onBusyChanged: () => deps.manager.notifyChanged(),
     });
+    // Notes are read again until the cursor is stored, which commits their effects too.
+    const later = <Value>(work: () => Value): Value =>
+      deps.settingsStore.store.later(PROGRESS_DELAY_MS, work);
     this.#notes = new NoteBus({
       channel: 'people',
       schema: peopleNote,
       cursorOf: ({ origin }) => store.inboxOf(origin),
-      onRead: ({ origin }, cursor) => Object.assign(store.inboxOf(origin), cursor),
-      handle: (carrier, note) => this.#onNote(carrier, note),
+      onRead: ({ origin }, cursor) => later(() => store.changeInbox(origin, cursor)),
+      handle: (carrier, note) => later(() => this.#onNote(carrier, note)),
       onLiveNote: () => this.reconciler.reconcile(),
       logger: deps.logger,
     });
     deps.synced.onReceived(() => this.reconciler.reconcile());
-    for (const { invitations } of Object.values(store.data.inboxes))
+    for (const { invitations } of store.inboxes.values())
       for (const { id } of invitations) deps.notifier.knownInvitations.add(id);
   }
 
@@ -147,7 +150,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       if (target === undefined) return notReady(t.errors.notOpen);
       const contacts = addressees(context, people, target);
       if (!contacts.ok) return contacts;
-      const saved = await this.#store.transactDurably(() => {
+      const saved = await context.settingsStore.store.transactDurably(() => {
         for (const contact of contacts.value) addInvitation(context, target, contact);
       });
       if (!saved.ok) return saved;
@@ -183,9 +186,11 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
 
   withdrawInvitation({ id }: Args<'withdrawInvitation'>): Promise<Outcome> {
     return this.#command(async (context) => {
-      const sent = this.#store.data.sent.find((one) => one.id === id);
+      const sent = this.#store.sentWith(id);
       if (sent === undefined) return notReady(t.direct.isGone);
-      const saved = await this.#store.transactDurably(() => takeBack(context, sent));
+      const saved = await context.settingsStore.store.transactDurably(() =>
+        takeBack(context, sent),
+      );
       if (!saved.ok) return saved;
       await attemptInvitations(context);
       return ok(null);
@@ -197,7 +202,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       const offer = shownOffer(context, id);
       if (offer === null) return notReady(t.direct.isGone);
       if (answer === 'ignore')
-        return this.#store.transact(() => {
+        return context.settingsStore.store.transact(() => {
           for (const one of offersOf(context))
             if (subjectOf(one) === subjectOf(offer)) markAnswered(context, one);
           markAnswered(context, offer);
@@ -206,7 +211,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       if (answer === 'block') {
         // The block comes first: it hides the invitation, whereas an answer alone would hide the way to block.
         const blocked = await context.direct.block(placeOf(offer.sender));
-        if (blocked.ok) this.#store.batch(() => markAnswered(context, offer));
+        if (blocked.ok) markAnswered(context, offer);
         return blocked;
       }
       const joined = await accept(context, offer);
@@ -238,7 +243,6 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
 
   async work(job: ServiceJob): Promise<Attempt> {
     const attempt = await this.#takeSteps(this.#context(), job);
-    this.#store.save();
     // The window shows an invitation's invite once it is made.
     if (!isDeepEqual(sentViewsOf(this.#context()), this.#view.sent)) this.#updateView();
     return attempt;
@@ -261,7 +265,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
 
   #context(): PeopleContext {
     const memberships = allActiveMemberships(this.#deps.manager);
-    const known = { blocks: this.#deps.direct.blocks, joined: this.#store.data.joined };
+    const known = { blocks: this.#deps.direct.blocks, joined: this.#store.head.joined };
     const book = new AddressBook(memberships, known);
     return { ...this.#deps, store: this.#store, pushes: this.#pushes, book, memberships };
   }
@@ -288,13 +292,14 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
     const author = status.members.find((member) => member.key === key);
     if (author === undefined) return 'later';
     if (!isCurrentMember(author)) return 'done';
-    const inbox = this.#store.inboxOf(origin);
+    const [store, inbox] = [this.#store, this.#store.inboxOf(origin)];
     const isOwn = personKeyOf(author) === personKeyOf(status);
-    if (note.kind === 'invitation' && !isOwn) applyInvitation(inbox, carrier, key, note);
-    else if (note.kind === 'withdrawal') {
-      for (const one of inbox.invitations)
-        if (one.id === note.id && one.author === key) one.isOpen = false;
-    } else if (note.kind === 'lost') applyLostReport(inbox, key, note.devices);
+    if (note.kind === 'invitation' && !isOwn)
+      store.inboxes.set(origin, withInvitation(inbox, carrier, key, note));
+    else if (note.kind === 'withdrawal')
+      store.closeInvitations(origin, (one) => one.id === note.id && one.author === key);
+    else if (note.kind === 'lost')
+      store.inboxes.set(origin, withLostReport(inbox, key, note.devices));
     else if (
       note.kind !== 'invitation' &&
       isOwn &&
@@ -316,15 +321,15 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
   }
 
   #forgetLeftGroups(context: PeopleContext): void {
-    const { data } = this.#store;
-    for (const origin of Object.keys(data.inboxes))
-      if (!isStillMember(context, origin)) delete data.inboxes[origin];
+    const store = this.#store;
+    for (const origin of store.inboxes.keys())
+      if (!isStillMember(context, origin)) store.inboxes.delete(origin);
     const origins = context.settingsStore.groups().map(({ origin }) => origin);
     const isShared = (mark: string): boolean => origins.some((origin) => mark.startsWith(origin));
-    data.joined = data.joined.filter((pair) => pair.every(isShared));
+    store.change({ joined: store.head.joined.filter((pair) => pair.every(isShared)) });
     // An app without groups may pass to somebody else.
     if (context.settingsStore.refs().length > 0) return;
-    Object.assign(data, { secret: undefined, dismissed: [] });
+    store.change({ secret: undefined, dismissed: [] });
     context.labels.forgetAll();
   }
 

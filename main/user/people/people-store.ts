@@ -1,6 +1,8 @@
 /** This device's key across groups, and the invitations to groups that it has sent and received. */
 import { key } from '../../../shared/ipc/schemas.ts';
-import { StoredDocument } from '../../groups/store/stored-document.ts';
+import type { Inferred } from '../../../shared/util/inferred.ts';
+import { SplitTable } from '../../groups/store/split-table.ts';
+import type { Rows } from '../../groups/store/table.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import { hexId, invitationSchema } from './people-note.ts';
 import * as v from 'valibot';
@@ -63,12 +65,14 @@ const schema = v.object({
   dismissed: v.array(v.string()),
 });
 
-type PeopleState = v.InferOutput<typeof schema>;
-export type PeopleInbox = v.InferOutput<typeof inbox>;
-export type StoredInvitation = v.InferOutput<typeof received>;
-export type SentInvitation = v.InferOutput<typeof sent>;
+type PeopleState = Inferred<typeof schema>;
+export type PeopleInbox = Inferred<typeof inbox>;
+export type StoredInvitation = Inferred<typeof received>;
+export type SentInvitation = Inferred<typeof sent>;
 
-export class PeopleStore extends StoredDocument<PeopleState> {
+export class PeopleStore extends SplitTable<PeopleState, 'inboxes'> {
+  readonly inboxes: Rows<PeopleInbox> = this.rowsOf('inboxes');
+
   constructor({ settingsStore }: ServiceDeps) {
     const empty = { inboxes: {}, sent: [], joined: [], dismissed: [] };
     const split = { inboxes: 'entries' } as const;
@@ -76,11 +80,32 @@ export class PeopleStore extends StoredDocument<PeopleState> {
   }
 
   inboxOf(origin: string): PeopleInbox {
-    return (this.data.inboxes[origin] ??= {
-      from: 1,
-      fork: '',
-      invitations: [],
-      lost: [],
-    });
+    return this.inboxes.get(origin) ?? { from: 1, fork: '', invitations: [], lost: [] };
+  }
+
+  changeInbox(origin: string, fields: Partial<PeopleInbox>): void {
+    this.inboxes.set(origin, { ...this.inboxOf(origin), ...fields });
+  }
+
+  closeInvitations(origin: string, isClosed: (invitation: StoredInvitation) => boolean): void {
+    const invitations = this.inboxOf(origin).invitations.map((one) =>
+      one.isOpen && isClosed(one) ? { ...one, isOpen: false } : one,
+    );
+    this.changeInbox(origin, { invitations });
+  }
+
+  sentWith(id: string): SentInvitation | undefined {
+    return this.head.sent.find((one) => one.id === id);
+  }
+
+  /** Returns the invitation as it is now, also with the changes that a tap has made since the caller read it. */
+  changeSent(known: SentInvitation, fields: Partial<SentInvitation>): SentInvitation {
+    const next = { ...(this.sentWith(known.id) ?? known), ...fields };
+    this.change({ sent: this.head.sent.map((one) => (one.id === known.id ? next : one)) });
+    return next;
+  }
+
+  dismiss(warnings: readonly string[]): void {
+    this.change({ dismissed: [...new Set([...this.head.dismissed, ...warnings])] });
   }
 }

@@ -46,24 +46,22 @@ export interface Offer {
   readonly invitations: readonly [StoredInvitation, ...StoredInvitation[]];
 }
 
-export function applyInvitation(
+export function withInvitation(
   inbox: PeopleInbox,
   { status }: ActiveMembership,
   author: PeerKey,
   note: NoteOfKind<'invitation'>,
-): void {
+): PeopleInbox {
   const { earlier, group, id, link, until } = note;
-  if (until < wallNow() || (link !== undefined && !parseInvite(link).ok)) return;
-  if (inbox.invitations.some((known) => known.id === id)) return;
+  if (until < wallNow() || (link !== undefined && !parseInvite(link).ok)) return inbox;
+  if (inbox.invitations.some((known) => known.id === id)) return inbox;
   const sender = personOf(author, status.members);
   const dropped = inbox.invitations
     .filter((known) => personOf(known.author, status.members) === sender)
     .slice(0, 1 - STORED_PER_SENDER_MAX);
   const kept = inbox.invitations.filter((known) => !dropped.includes(known));
-  inbox.invitations = [
-    ...kept,
-    { id, group, link, until, earlier, isSuccessor: note.isSuccessor, author, isOpen: true },
-  ];
+  const added = { id, group, link, until, earlier, isSuccessor: note.isSuccessor, author };
+  return { ...inbox, invitations: [...kept, { ...added, isOpen: true }] };
 }
 
 /** Call {@link closeSettled} first. */
@@ -195,12 +193,15 @@ function sessionOf(
 
 /** Drops the invitations that have expired, and closes those that are answered or offer nothing any more. */
 export function closeSettled(context: PeopleContext): void {
-  for (const [origin, inbox] of Object.entries(context.store.data.inboxes)) {
-    inbox.invitations = inbox.invitations.filter(({ until }) => until >= wallNow());
-    for (const invitation of inbox.invitations.filter(({ isOpen }) => isOpen)) {
-      const isAnswered = context.synced.get(origin, 'isAnswered', invitation.id) !== undefined;
-      if (isAnswered || isSettled(context, invitation)) invitation.isOpen = false;
-    }
+  const { store, synced } = context;
+  for (const [origin, { invitations }] of store.inboxes.entries()) {
+    store.changeInbox(origin, {
+      invitations: invitations.filter(({ until }) => until >= wallNow()),
+    });
+    store.closeInvitations(
+      origin,
+      (one) => synced.get(origin, 'isAnswered', one.id) !== undefined || isSettled(context, one),
+    );
   }
 }
 
@@ -222,11 +223,12 @@ function isSettled(context: PeopleContext, invitation: StoredInvitation): boolea
   );
 }
 
-export function markAnswered({ synced }: PeopleContext, { invitations, sender }: Offer): void {
-  for (const invitation of invitations) {
-    invitation.isOpen = false;
-    synced.set(sender.carrier.origin, 'isAnswered', invitation.id, true);
-  }
+export function markAnswered(context: PeopleContext, { invitations, sender }: Offer): void {
+  const [{ origin }, ids] = [sender.carrier, invitations.map(({ id }) => id)];
+  context.settingsStore.store.batch(() => {
+    context.store.closeInvitations(origin, ({ id }) => ids.includes(id));
+    for (const id of ids) context.synced.set(origin, 'isAnswered', id, true);
+  });
 }
 
 /** Begins the joins, under the name that the sender has ticked, and resolves with the first group. An invitation whose join fails stays open. */
@@ -246,8 +248,9 @@ export async function accept(
 export async function joinInvited(context: PeopleContext, job: Acceptance): Promise<Attempt> {
   const carrier = context.book.groupWith(job.group);
   if (carrier === undefined && isStillMember(context, job.group)) return LATER;
-  const inbox = context.store.data.inboxes[job.group];
-  const invitation = inbox?.invitations.find(({ id }) => id === job.invitation);
+  const invitation = context.store
+    .inboxOf(job.group)
+    .invitations.find(({ id }) => id === job.invitation);
   if (carrier === undefined || invitation === undefined)
     return attemptAtGroup(impossible(t.direct.isGone));
   const { author, earlier, isOpen, link = '', until } = invitation;
@@ -262,7 +265,7 @@ export async function joinInvited(context: PeopleContext, job: Acceptance): Prom
         : impossible(t.direct.isGone);
   if (joined.ok && isSuccessor(invitation)) followSuccessor(carrier, invitation.group);
   if (joined.ok && isOpen)
-    context.store.batch(() => {
+    context.settingsStore.store.batch(() => {
       if (earlier !== undefined)
         context.jobs.add({ kind: 'claim', ref: joined.value, ...earlier, until });
       markAnswered(context, { sender, invitations: [invitation] });

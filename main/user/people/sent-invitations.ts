@@ -8,6 +8,7 @@ import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
 import type { SentInvitationView } from '../../../shared/ipc/people.ts';
 import {
   type InviteKey,
+  type InviteView,
   isCurrentMember,
   isFormerMember,
   type MemberPerson,
@@ -44,31 +45,30 @@ export function addInvitation(
   { origin: group }: Pick<ActiveMembership, 'origin'>,
   { carrier, person }: StoredContact,
   earlier?: Earlier,
-): SentInvitation {
-  const { jobs, store } = context;
-  for (const older of store.data.sent)
-    if (earlier && older.group === group && older.earlier?.person === earlier.person)
-      takeBack(context, older);
+): void {
+  const { jobs, settingsStore, store } = context;
   const sent = {
     id: hexOf(secureRandomBytes(16)),
     group,
     carrier: carrier.origin,
     person,
     // Unique, since it identifies an invite whose key was not stored before a kill.
-    until: Math.max(wallNow() + LIFETIME_MS, ...store.data.sent.map(({ until }) => until + 1)),
+    until: Math.max(wallNow() + LIFETIME_MS, ...store.head.sent.map(({ until }) => until + 1)),
     told: [],
     ...(earlier && { earlier }),
   };
-  store.batch(() => {
-    store.data.sent.push(sent);
+  settingsStore.store.batch(() => {
+    for (const older of store.head.sent)
+      if (earlier && older.group === group && older.earlier?.person === earlier.person)
+        takeBack(context, older);
+    store.change({ sent: [...store.head.sent, sent] });
     jobs.add(jobFor(sent));
   });
-  return sent;
 }
 
-/** The invitation's job revokes the invite, and tells the addressee. */
-export function takeBack({ jobs }: PeopleContext, sent: SentInvitation): void {
-  sent.isWithdrawn = true;
+/** The invitation's job revokes the invite, and tells the addressee. Call it within a scope of the store. */
+export function takeBack({ jobs, store }: PeopleContext, sent: SentInvitation): void {
+  store.changeSent(sent, { isWithdrawn: true });
   jobs.add(jobFor(sent));
 }
 
@@ -82,8 +82,8 @@ export function inviteOnce(
   target: Pick<ActiveMembership, 'origin'>,
   contact: StoredContact,
   earlier?: Earlier,
-): SentInvitation {
-  const known = context.store.data.sent.find(
+): void {
+  const isKnown = context.store.head.sent.some(
     (sent) =>
       sent.group === target.origin &&
       sent.isWithdrawn !== true &&
@@ -91,7 +91,7 @@ export function inviteOnce(
       sent.person === contact.person &&
       isDeepEqual(sent.earlier, earlier),
   );
-  return known ?? addInvitation(context, target, contact, earlier);
+  if (!isKnown) addInvitation(context, target, contact, earlier);
 }
 
 export function isSentToAny(
@@ -107,7 +107,7 @@ function groupsOf({ book }: PeopleContext, { carrier, group }: SentInvitation) {
 }
 
 export function sentViewsOf(context: PeopleContext): readonly SentInvitationView[] {
-  return context.store.data.sent.flatMap((sent) => {
+  return context.store.head.sent.flatMap((sent) => {
     const { earlier, id, inviteKey, isWithdrawn, person } = sent;
     const { carrier, target } = groupsOf(context, sent);
     if (isWithdrawn === true || target === undefined || carrier === undefined) return [];
@@ -130,14 +130,15 @@ export async function advanceInvitation(
   context: PeopleContext,
   job: JobOf<'invitation'>,
 ): Promise<Attempt> {
-  const { data } = context.store;
-  const sent = data.sent.find(({ id }) => id === job.invitation);
+  const { store } = context;
+  const sent = store.sentWith(job.invitation);
   if (sent === undefined) return DONE;
   if (sent.isWithdrawn !== true) renewIfRenamed(context, sent);
   const attempt = await advance(context, sent);
   if (attempt.kind !== 'done') return attempt;
-  data.sent = data.sent.filter((other) => other !== sent);
-  return sent.hasLapsed === true ? attemptOf(impossible(t.direct.isGone)) : DONE;
+  const hasLapsed = store.sentWith(sent.id)?.hasLapsed === true;
+  store.change({ sent: store.head.sent.filter(({ id }) => id !== sent.id) });
+  return hasLapsed ? attemptOf(impossible(t.direct.isGone)) : DONE;
 }
 
 /** An heir accepts only the name that the log has, and the lost device may have changed it before this one heard of that. */
@@ -152,10 +153,11 @@ function renewIfRenamed(context: PeopleContext, sent: SentInvitation): void {
 
 /** Takes the steps that are possible now. */
 async function advance(context: PeopleContext, sent: SentInvitation): Promise<Attempt> {
+  const { store } = context;
   const { carrier, target } = groupsOf(context, sent);
-  if (![sent.group, sent.carrier].every((origin) => isStillMember(context, origin)))
-    sent.isWithdrawn = true;
-  sent.inviteKey ??= target && unrecordedInviteOf(context, sent, target);
+  const isInBoth = [sent.group, sent.carrier].every((origin) => isStillMember(context, origin));
+  const inviteKey = sent.inviteKey ?? (target && unrecordedInviteOf(context, sent, target));
+  sent = store.changeSent(sent, { inviteKey, ...(!isInBoth && { isWithdrawn: true }) });
   if (sent.isWithdrawn === true) return withdraw(context, sent);
   if (target === undefined || carrier === undefined) return WAITING;
   const addressee = { carrier, person: sent.person };
@@ -169,10 +171,7 @@ async function advance(context: PeopleContext, sent: SentInvitation): Promise<At
   const isVoid =
     deviceKeysOf(addressee).length === 0 ||
     (member === undefined && (hasLeft || (invite?.isRevoked === true && invite.used === 0)));
-  const isDone =
-    sent.earlier === undefined
-      ? member !== undefined
-      : !isVoid && (await advanceReturn(target, sent.earlier, member));
+  const isDone = !isVoid && (await advanceJoin(context, sent, target, member));
   // An answer that was given in time counts, however late this device reads it.
   const hasAllAnswers =
     target.status.mailbox?.isFetching !== true &&
@@ -181,24 +180,21 @@ async function advance(context: PeopleContext, sent: SentInvitation): Promise<At
       (target.status.established && target.peer.status().pendingCount === 0));
   const isOverdue = wallNow() > sent.until + (hasAllAnswers ? INVITE_GRACE_MS : LIFETIME_MS);
   if (sent.unsentNote !== undefined && isNoteHandedOff(carrier, sent.unsentNote))
-    delete sent.unsentNote;
+    sent = store.changeSent(sent, { unsentNote: undefined });
   if (!isVoid && !isDone && !isOverdue) {
     const isTold = await tell(context, sent, { target, addressee, member });
+    sent = store.sentWith(sent.id) ?? sent;
     ring(context, sent, carrier);
     // No change of the members shows that a note has left, or that an heir's rights can be passed on now.
     const isClaimed = member && sent.earlier && hasClaimed(target, member, sent.earlier);
     return isTold && sent.unsentNote === undefined && isClaimed !== true ? WAITING : LATER;
   }
   const isUnsent = sent.told.length === 0 || sent.unsentNote !== undefined;
-  if (!isVoid && member === undefined && isUnsent) sent.hasLapsed = true;
+  const hasLapsed = !isVoid && member === undefined && isUnsent;
   // An addressee who has answered needs no word.
-  if (
-    member !== undefined &&
-    (sent.earlier === undefined || hasClaimed(target, member, sent.earlier))
-  )
-    sent.told = [];
-  sent.isWithdrawn = true;
-  return withdraw(context, sent);
+  const hasAnswered = member && (!sent.earlier || hasClaimed(target, member, sent.earlier));
+  const ending = { ...(hasLapsed && { hasLapsed }), ...(hasAnswered && { told: [] }) };
+  return withdraw(context, store.changeSent(sent, { ...ending, isWithdrawn: true }));
 }
 
 /** The app may have been closed after it had made the invite, and before it stored its key. */
@@ -207,7 +203,7 @@ function unrecordedInviteOf(
   sent: SentInvitation,
   { peer }: ActiveMembership,
 ): InviteKey | undefined {
-  const isFree = (key: InviteKey): boolean => store.data.sent.every((one) => one.inviteKey !== key);
+  const isFree = (key: InviteKey): boolean => store.head.sent.every((one) => one.inviteKey !== key);
   return peer.membership
     .invites()
     .find(({ key, link, until }) => link !== null && until === sent.until && isFree(key))?.key;
@@ -215,7 +211,9 @@ function unrecordedInviteOf(
 
 function rememberJoin({ store }: PeopleContext, invited: Contact, joiner: Contact): void {
   const pair: [string, string] = [markOf(invited), markOf(joiner)];
-  if (!store.data.joined.some((known) => isDeepEqual(known, pair))) store.data.joined.push(pair);
+  const { joined } = store.head;
+  if (!joined.some((known) => isDeepEqual(known, pair)))
+    store.change({ joined: [...joined, pair] });
 }
 
 function hasClaimed({ status }: ActiveMembership, heir: MemberPerson, earlier: Earlier): boolean {
@@ -241,13 +239,15 @@ function addresseeIn(
     );
 }
 
-/** Resolves with whether nothing is left to do: the heir has inherited, or an admin has decided otherwise. */
-async function advanceReturn(
+/** Resolves with whether nothing is left to do: the addressee has joined, and as an heir has inherited, unless an admin has decided otherwise. */
+async function advanceJoin(
+  { store }: PeopleContext,
+  sent: SentInvitation,
   target: ActiveMembership,
-  earlier: Earlier,
   heir: MemberPerson | undefined,
 ): Promise<boolean> {
-  const { peer, status } = target;
+  const [{ earlier }, { peer, status }] = [sent, target];
+  if (earlier === undefined) return heir !== undefined;
   const isRemoved = personsOf(status.members).some(
     ({ excluded, key }) => key === earlier.person && excluded === true,
   );
@@ -259,7 +259,7 @@ async function advanceReturn(
     earlier.passesRights && (isRemoved || peer.persons.standingOf(earlier.person).isAdmin);
   if (passesRights && !(await peer.membership.setAdmin({ who: heir.key, isAdmin: true })).ok)
     return false;
-  earlier.passesRights = false;
+  store.changeSent(sent, { earlier: { ...earlier, passesRights: false } });
   if (isRemoved) return true;
   return (await peer.membership.removeMember({ who: earlier.person, replacedBy: heir.key })).ok;
 }
@@ -272,7 +272,7 @@ interface Parties {
 
 /** Sends the note to each of the addressee's devices once. Resolves with false if a write has failed. */
 async function tell(
-  { labels, pages, pushes, store }: PeopleContext,
+  { labels, pages, pushes, settingsStore, store }: PeopleContext,
   sent: SentInvitation,
   { addressee, member, target }: Parties,
 ): Promise<boolean> {
@@ -283,12 +283,13 @@ async function tell(
   if (pages?.isServing(carrier.session.ref) === true && devices.some(({ learner }) => learner))
     await pages.serve(target.session.ref);
   if (to.length === 0) return true;
-  if (!(await store.whenDurable())) return false;
-  const link = member === undefined ? await linkFor(sent, target) : undefined;
-  if (link === null) return false;
-  if (sent.inviteKey !== undefined) labels.trackInvite(addressee, sent.inviteKey);
+  if (!(await settingsStore.store.whenDurable())) return false;
+  const invite = member === undefined ? await inviteFor(sent, target) : undefined;
+  if (invite === null || invite?.link === null) return false;
+  const { inviteKey } = store.changeSent(sent, { inviteKey: invite?.key ?? sent.inviteKey });
+  if (inviteKey !== undefined) labels.trackInvite(addressee, inviteKey);
   // The invite's key must be on the disk before its link leaves, or it could not be taken back.
-  if (!(await store.whenDurable())) return false;
+  if (!(await settingsStore.store.whenDurable())) return false;
   const { choice } = carrier.session.closing;
   const isSuccessor = choice?.kind === 'succession' && choice.isOn && choice.successor === group;
   const note = await sendNote(
@@ -297,7 +298,7 @@ async function tell(
       kind: 'invitation',
       id,
       group,
-      link,
+      link: invite?.link,
       until,
       earlier: earlier && { person: earlier.person, name: earlier.name },
       ...(isSuccessor && { isSuccessor }),
@@ -305,17 +306,20 @@ async function tell(
     to,
   );
   if (note === null) return false;
-  if (sent.told.length === 0) sent.unsentNote = note;
-  sent.told.push(...to);
   const rings = to.filter((key) => pushes.tryTake(key)).map((device) => ({ device, note }));
-  sent.rings = [...(sent.rings ?? []), ...rings];
+  store.changeSent(sent, {
+    ...(sent.told.length === 0 && { unsentNote: note }),
+    told: [...sent.told, ...to],
+    rings: [...(sent.rings ?? []), ...rings],
+  });
   return true;
 }
 
 /** The peer rings each device once. */
 function ring({ store }: PeopleContext, sent: SentInvitation, carrier: ActiveMembership): void {
   const { group, rings = [] } = sent;
-  const isDue = (): boolean => sent.isWithdrawn !== true && store.data.sent.includes(sent);
+  const isDue = (): boolean =>
+    store.head.sent.some(({ id, isWithdrawn }) => id === sent.id && isWithdrawn !== true);
   for (const { device, note } of rings)
     carrier.peer.pushSender.notifyDirect(device, {
       news: { kind: 'added', chat: group },
@@ -324,13 +328,14 @@ function ring({ store }: PeopleContext, sent: SentInvitation, carrier: ActiveMem
     });
 }
 
-async function linkFor(sent: SentInvitation, { peer }: ActiveMembership): Promise<string | null> {
+async function inviteFor(
+  sent: SentInvitation,
+  { peer }: ActiveMembership,
+): Promise<Pick<InviteView, 'key' | 'link'> | null> {
   const known = peer.membership.invites().find(({ key }) => key === sent.inviteKey);
-  if (known !== undefined) return known.link;
+  if (known !== undefined) return known;
   const made = await peer.membership.makeInvite({ uses: 1, until: sent.until });
-  if (!made.ok) return null;
-  sent.inviteKey = made.value.key;
-  return made.value.link;
+  return made.ok ? made.value : null;
 }
 
 /** Revokes the invite, and tells the addressee. */
@@ -346,7 +351,7 @@ async function withdraw(context: PeopleContext, sent: SentInvitation): Promise<A
         (await target.peer.membership.revokeInvite({ inviteKey: invite.key })).ok;
   if (carrier !== undefined && sent.told.length > 0) {
     const note = await sendNote(carrier, { kind: 'withdrawal', id: sent.id }, sent.told);
-    if (note !== null) sent.told = [];
+    if (note !== null) sent = context.store.changeSent(sent, { told: [] });
   }
   if (isRevoked && (sent.told.length === 0 || !isStillMember(context, sent.carrier))) return DONE;
   return target === undefined || carrier === undefined ? WAITING : LATER;

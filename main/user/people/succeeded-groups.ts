@@ -20,7 +20,7 @@ export function drainSucceeded({ book, store }: PeopleContext): void {
   for (const former of book.groups) {
     const { choice } = former.session.closing;
     if (choice?.kind !== 'succession' || !choice.isOn) continue;
-    if (store.data.sent.some(({ carrier }) => carrier === former.origin)) continue;
+    if (store.head.sent.some(({ carrier }) => carrier === former.origin)) continue;
     const successor = book.groupWith(choice.successor);
     const haveDevicesFollowed =
       successor !== undefined && ownDeviceCountIn(successor) >= ownDeviceCountIn(former);

@@ -57,7 +57,7 @@ function startBriefly(root) {
 function start(root, reported = []) {
   const settingsStore = openSettingsStore(root, SILENT);
   new DirectStore({ settingsStore }, syncedValuesOf(settingsStore)).save();
-  new PeopleStore({ settingsStore }).save();
+  expect(new PeopleStore({ settingsStore }).inboxes.keys()).toEqual([group]);
   expect(settingsStore.damage.warnings.map(({ about }) => about)).toEqual(reported);
   return root;
 }
