@@ -43,8 +43,8 @@ function enforceBlocks(context: DirectContext): void {
   const isUnused = ({ settings }: GroupSession): boolean =>
     !settings?.closing && !settings?.blocked?.length;
   if (context.directStore.blocks.size === 0 && context.manager.list().every(isUnused)) return;
-  context.directStore.batch(() => {
-    applyBlocks(context.finder(), context.inbox);
+  context.settingsStore.store.batch(() => {
+    applyBlocks(context.finder(), context.directStore);
     context.inbox.spreadBlocks();
     foldBlocked(context.finder());
   });
@@ -89,18 +89,17 @@ async function turnDown(
   received: ReceivedInvitation,
   finder: ChatFinder,
 ): Promise<void> {
-  const { carrier, invitation } = received;
+  const [{ directStore }, { carrier, invitation }] = [context, received];
   const session = finder.sessionWithOrigin(invitation.chat);
   const isBlocked = finder.book.isBlocked(received);
   if (isBlocked && session?.phase.kind === 'joining') {
-    invitation.state = 'ignored';
+    directStore.changeInvitation(carrier.origin, invitation, { state: 'ignored' });
     await context.manager.removeAndStop(session);
   }
   if (isBlocked || session !== null || invitation.state === 'closed') return;
   const note = { kind: 'withdrawal', chat: invitation.chat } as const;
   if ((await sendNote(carrier, note, deviceKeysOf(received))) === null) return;
-  invitation.isWithdrawn = true;
-  context.inbox.answer(carrier, invitation, 'closed');
+  directStore.answer(carrier.origin, invitation, { state: 'closed', isWithdrawn: true });
 }
 
 /** A person has one row in the list: a chat that has ended goes into the archive once there is a new one. */

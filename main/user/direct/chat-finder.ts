@@ -28,6 +28,7 @@ import type { DirectStore, ChatInvitation } from './direct-store.ts';
 
 /** An invitation with its sender. */
 export interface ReceivedInvitation extends Contact {
+  /** As it is stored at the time of reading, so an answer shows in a finder that was made before it. */
   readonly invitation: ChatInvitation;
 }
 
@@ -80,10 +81,17 @@ export class ChatFinder {
     );
     this.chats = running.filter(({ status }) => status.direct !== undefined);
     this.received = this.groups.flatMap((carrier) =>
-      (deps.directStore.data.inboxes[carrier.origin]?.invitations ?? []).flatMap((invitation) => {
+      deps.directStore.inboxOf(carrier.origin).invitations.flatMap((invitation) => {
         const person = personOf(invitation.author, carrier.status.members);
         const isMember = deviceKeysOf({ carrier, person }).includes(invitation.author);
-        return isMember ? [{ carrier, person, invitation }] : [];
+        if (!isMember) return [];
+        return {
+          carrier,
+          person,
+          get invitation(): ChatInvitation {
+            return deps.directStore.invitation(carrier.origin, invitation) ?? invitation;
+          },
+        };
       }),
     );
   }
@@ -158,8 +166,9 @@ export class ChatFinder {
         })
       );
     });
-    const accepted = (this.#deps.directStore.data.inboxes[carrier.origin]?.invitations ?? [])
-      .filter(({ author, isAccepted }) => author === device && isAccepted === true)
+    const accepted = this.#deps.directStore
+      .inboxOf(carrier.origin)
+      .invitations.filter(({ author, isAccepted }) => author === device && isAccepted === true)
       .flatMap(({ chat }) => this.sessionWithOrigin(chat) ?? [])
       .filter(({ peerHandle }) => peerHandle !== null);
     return [...chats.map(({ session }) => session), ...accepted];

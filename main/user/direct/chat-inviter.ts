@@ -9,6 +9,7 @@ import { aliasesIn, type ChatFinder } from './chat-finder.ts';
 import { type DirectContext, sendNote } from './direct-context.ts';
 import { INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { notifyInvited } from './direct-pushes.ts';
+import type { SentChatInvitation } from './direct-store.ts';
 import { isHandedOff, sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
 
@@ -23,24 +24,24 @@ export async function inviteAddressee(
   const rivals = finder.usableInvitationsOf(contact);
   const link = chat.peer.direct.link();
   if (link === null) return;
-  const sent = (context.directStore.sentInvitations[chat.origin] ??= {
-    group: carrier.origin,
-    person,
-    told: [],
-    rivals: [],
-  });
+  const { directStore, pages } = context;
+  const store = (next: SentChatInvitation): SentChatInvitation => {
+    directStore.sentInvitations.set(chat.origin, next);
+    return next;
+  };
+  const fresh = { group: carrier.origin, person, told: [], rivals: [] };
+  let sent = store(directStore.sentInvitations.get(chat.origin) ?? fresh);
   const devices = currentDevicesOf(person, carrier.status);
-  const { pages } = context;
   if (pages?.isServing(carrier.session.ref) === true && devices.some(({ learner }) => learner)) {
     await pages.serve(chat.session.ref);
   }
   // The rival invitations will soon be withdrawn, and must not prompt the user once the addressee has joined this chat.
   for (const rival of rivals.filter(({ invitation }) => invitation.state === 'open')) {
-    context.inbox.answer(rival.carrier, rival.invitation, 'ignored');
+    directStore.answer(rival.carrier.origin, rival.invitation, { state: 'ignored' });
   }
   const rivalIds = rivals.map(({ invitation }) => invitation.chat);
-  if (rivalIds.some((id) => !sent.rivals.includes(id))) sent.told = [];
-  sent.rivals = rivalIds;
+  const hasNewRival = rivalIds.some((id) => !sent.rivals.includes(id));
+  sent = store({ ...sent, rivals: rivalIds, told: hasNewRival ? [] : sent.told });
   const to = devices.map(({ key }) => key).filter((key) => !sent.told.includes(key));
   if (to.length > 0) {
     const elsewhere = finder.groups.filter(({ origin }) => origin !== carrier.origin);
@@ -50,17 +51,16 @@ export async function inviteAddressee(
     const proof = proveInvitation(chat, carrier);
     const note = await sendNote(carrier, { kind: 'invitation', link, aliases, ...proof }, to);
     if (note !== null) {
-      sent.told.push(...to);
-      const rings = to.filter((device) => context.pushes.tryTake(device));
-      sent.rings = [...(sent.rings ?? []), ...rings.map((device) => ({ device, note }))];
+      const rung = to.filter((device) => context.pushes.tryTake(device));
+      const rings = [...(sent.rings ?? []), ...rung.map((device) => ({ device, note }))];
+      sent = store({ ...sent, told: [...sent.told, ...to], rings });
     }
   }
   notifyInvited(chat, carrier, sent);
-  await sendFirstTexts(chat, carrier, sent);
-  const aheadIds = sent.unsent;
-  if (aheadIds === undefined || !isHandedOff(carrier, sent)) return;
-  chat.session.directChat.trackSentAhead(aheadIds);
-  delete sent.unsent;
+  sent = store(await sendFirstTexts(chat, carrier, sent));
+  if (sent.unsent === undefined || !isHandedOff(carrier, sent)) return;
+  chat.session.directChat.trackSentAhead([...sent.unsent]);
+  store({ ...sent, unsent: undefined });
 }
 
 /** Forgets a sent invitation and deletes its first-texts note. An invitation with such a note is kept until its carrier is open. */
@@ -70,13 +70,13 @@ export async function forgetSentInvitation(
   finder: ChatFinder,
 ): Promise<void> {
   const { sentInvitations } = context.directStore;
-  const sent = sentInvitations[chat];
+  const sent = sentInvitations.get(chat);
   if (sent?.firstTexts !== undefined) {
     const carrier = finder.groups.find(({ origin }) => origin === sent.group);
     if (carrier === undefined) return;
     await carrier.peer.messages.deleteMessage({ message: sent.firstTexts.note });
   }
-  delete sentInvitations[chat];
+  sentInvitations.delete(chat);
 }
 
 /** Withdraws the invitations to chats that the user has left, and forgets those to closed chats. */
@@ -85,7 +85,7 @@ export async function withdrawAbandonedInvitations(
   finder: ChatFinder,
 ): Promise<void> {
   const { sentInvitations } = context.directStore;
-  for (const [chat, { group, told }] of Object.entries(sentInvitations)) {
+  for (const [chat, { group, told }] of sentInvitations.entries()) {
     const carrier = finder.groups.find(({ origin }) => origin === group);
     const session = finder.sessionWithOrigin(chat);
     if (session?.directChat.replacement !== undefined || session?.closing.isReadOnly === true)

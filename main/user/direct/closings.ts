@@ -9,7 +9,7 @@ import { lastWriteOf } from '../common/last-writer-wins.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import { PERSON, rowOf, type SyncedValues } from '../synced/synced-values.ts';
 import type { ChatFinder } from './chat-finder.ts';
-import type { DirectInbox } from './direct-inbox.ts';
+import type { DirectStore } from './direct-store.ts';
 
 /** Applies the later of a chat's own choice and this one. An ended block closes no chat: it may be older than the chat. */
 export function blockChat({ closing }: GroupSession, { at, isOn }: BlockChoice): void {
@@ -19,7 +19,7 @@ export function blockChat({ closing }: GroupSession, { at, isOn }: BlockChoice):
   closing.choose(lastWriteOf(known, { kind: 'block', isOn, at, since }));
 }
 
-export function applyBlocks(finder: ChatFinder, inbox: DirectInbox): void {
+export function applyBlocks(finder: ChatFinder, store: DirectStore): void {
   const { book } = finder;
   for (const chat of finder.allChats) {
     const { closing } = chat.session;
@@ -31,7 +31,7 @@ export function applyBlocks(finder: ChatFinder, inbox: DirectInbox): void {
     if (choice === undefined) continue;
     // The user may have chosen in the chat, or on a device that knows the partner by no other group.
     for (const contact of finder.everPartnersIn(chat))
-      inbox.storeBlock(contact, { isOn: choice.isOn, at: choice.at });
+      store.storeBlock(contact, { isOn: choice.isOn, at: choice.at });
     closing.setBlocked([partnerOf(chat.status)?.key ?? []].flat());
   }
 }

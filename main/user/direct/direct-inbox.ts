@@ -1,19 +1,18 @@
-/** Receives the notes about direct chats, and stores the user's responses to invitations (ignored, closed, blocked) as synced values. */
-import type { PeerKey } from '../../../shared/model.ts';
+/** Receives the notes about direct chats, and follows the user's responses to invitations (ignored, closed, blocked), which are synced values. */
 import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { wallNow } from '../../util/clock.ts';
-import type { Logger } from '../../util/logger.ts';
-import { type BlockChoice, currentIdsOf } from '../common/address-book.ts';
-import { timestampAfter, lastWriteOf } from '../common/last-writer-wins.ts';
+import { PROGRESS_DELAY_MS } from '../../groups/store/user-store.ts';
+import type { ServiceDeps } from '../common/lazy-service.ts';
+import { timestampAfter } from '../common/last-writer-wins.ts';
 import { type ParsedNote, NoteBus } from '../common/note-bus.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
 import { rowsOfDirectNote } from '../synced/old-formats.ts';
-import { rowOf, type SyncedValues } from '../synced/synced-values.ts';
+import type { SyncedValues } from '../synced/synced-values.ts';
 import { type ChatFinder, chatStageOf } from './chat-finder.ts';
 import { applyMailKeys } from './chat-reach.ts';
 import { type DirectNote, directNote } from './direct-note.ts';
-import type { DirectStore, Inbox, ChatInvitation } from './direct-store.ts';
+import type { DirectStore, ChatInvitation } from './direct-store.ts';
 import { provenChatOf } from './invitation-proof.ts';
 
 /** How many of one device's newest invitations are kept. Only the last is shown. */
@@ -29,45 +28,40 @@ export class DirectInbox {
     store: DirectStore,
     finder: () => ChatFinder,
     onChange: () => void,
-    { logger, synced }: { logger: Logger; synced: SyncedValues },
+    { logger, settingsStore, synced }: ServiceDeps & { readonly synced: SyncedValues },
   ) {
     this.#synced = synced;
     synced.onReceived(onChange);
     this.#directStore = store;
     this.#finder = finder;
+    // Notes are read again until the cursor is stored, which commits their effects too.
+    const later = <Value>(work: () => Value): Value =>
+      settingsStore.store.later(PROGRESS_DELAY_MS, work);
     this.notes = new NoteBus({
       channel: 'direct',
       schema: directNote,
       cursorOf: ({ origin }) => store.inboxOf(origin),
-      onRead: ({ origin }, cursor) => {
-        const inbox = store.inboxOf(origin);
-        Object.assign(inbox, cursor);
-        delete inbox.hasLostAnswers;
-      },
-      handle: (carrier, note) => this.#onNote(carrier, note),
+      onRead: ({ origin }, cursor) =>
+        later(() => store.changeInbox(origin, { ...cursor, hasLostAnswers: undefined })),
+      handle: (carrier, note) => later(() => this.#onNote(carrier, note)),
       onLiveNote: onChange,
       logger,
     });
   }
 
-  /** Stores the user's response to an invitation, for all their devices. */
-  answer(carrier: ActiveMembership, invitation: ChatInvitation, state: 'ignored' | 'closed'): void {
-    invitation.state = state;
-    this.#synced.set(carrier.origin, 'chatAnswer', invitation.chat, state);
-  }
-
   /** Applies the responses that the user has given on other devices. */
   followAnswers(): void {
-    for (const [origin, { invitations }] of Object.entries(this.#directStore.data.inboxes))
+    for (const [origin, { invitations }] of this.#directStore.inboxes.entries())
       for (const invitation of invitations) {
         const answer = this.#synced.get(origin, 'chatAnswer', invitation.chat)?.value;
-        if (answer !== undefined && invitation.state !== 'closed') invitation.state = answer;
+        if (answer !== undefined && invitation.state !== 'closed')
+          this.#directStore.changeInvitation(origin, invitation, { state: answer });
       }
   }
 
   setBlocked(contact: Contact, isOn: boolean): void {
     const at = timestampAfter(this.#finder().book.blockOf(contact), wallNow());
-    this.storeBlock(contact, { isOn, at });
+    this.#directStore.storeBlock(contact, { isOn, at });
     this.spreadBlocks();
   }
 
@@ -80,18 +74,10 @@ export class DirectInbox {
       const blocked = finder.sendersOf(received, finder.book.everBlocked());
       const choices = blocked.flatMap((contact) => finder.book.blockOf(contact) ?? []);
       for (const contact of choices.length === 0 ? [] : finder.sendersOf(received))
-        for (const choice of choices) this.storeBlock(contact, choice);
+        for (const choice of choices) this.#directStore.storeBlock(contact, choice);
     }
     for (const [contact, choice] of this.#finder().book.blockChoices())
-      this.storeBlock(contact, choice);
-  }
-
-  /** Keeps the later choice. */
-  storeBlock(contact: Contact, choice: BlockChoice): void {
-    const byId = (this.#directStore.data.blocks ??= {});
-    for (const id of currentIdsOf(contact)) byId[id] = lastWriteOf(byId[id], choice);
-    const stamped = { value: choice.isOn, at: choice.at };
-    this.#synced.merge([rowOf(contact.carrier.origin, 'block', contact.person, stamped)]);
+      this.#directStore.storeBlock(contact, choice);
   }
 
   #onNote(
@@ -99,7 +85,6 @@ export class DirectInbox {
     { author, content: note, sentAt }: ParsedNote<DirectNote>,
   ): 'done' | 'later' {
     const { origin, status } = carrier;
-    const inbox = this.#directStore.inboxOf(origin);
     const person = personOf(author, status.members);
     const isOwn = person === personKeyOf(status);
     const isCurrent = deviceKeysOf({ carrier, person }).includes(author);
@@ -109,17 +94,43 @@ export class DirectInbox {
       const chat = provenChatOf(note, origin, author);
       const { aliases, link } = note;
       if (isOwn || chat === null) return 'done';
-      const resent = applyInvitation(inbox, { chat, author, sentAt, link, aliases });
-      // It was sent again, so it is still unused. It becomes usable again, but the user is not asked twice.
-      if (resent?.state === 'closed') this.answer(carrier, resent, 'ignored');
+      this.#applyInvitation(origin, { chat, author, sentAt, link, aliases });
     } else if (note.kind === 'mail-keys') {
       return this.#inChat(note.chat, (chat) => applyMailKeys(chat, note.keys));
     } else {
-      applyUpdate(inbox, author, note);
+      // Only the device that has sent an invitation can attach the first messages to it, or withdraw it.
+      this.#directStore.changeInvitation(
+        origin,
+        { author, chat: note.chat },
+        note.kind === 'first-texts'
+          ? { texts: note.texts, times: note.times }
+          : { state: 'closed', isWithdrawn: true },
+      );
       if (note.kind === 'withdrawal' && isCurrent)
         return this.#inChat(note.chat, (chat) => this.#applyDeparture(chat, { carrier, person }));
     }
     return 'done';
+  }
+
+  #applyInvitation(origin: string, sent: Omit<ChatInvitation, 'state'>): void {
+    const store = this.#directStore;
+    const known = store.invitation(origin, sent);
+    if (known === undefined) {
+      const { hasLostAnswers, invitations } = store.inboxOf(origin);
+      const earlier = invitations.filter(({ author }) => author === sent.author);
+      const dropped = earlier.slice(0, 1 - INVITATIONS_MAX);
+      const kept = invitations
+        .filter((one) => !dropped.includes(one))
+        .map((one): ChatInvitation =>
+          earlier.includes(one) && one.state === 'open' ? { ...one, state: 'ignored' } : one,
+        );
+      const state = hasLostAnswers === true ? 'ignored' : 'open';
+      store.changeInbox(origin, { invitations: [...kept, { ...sent, state }] });
+    } else if (sent.sentAt > known.sentAt && known.isWithdrawn !== true) {
+      // It was sent again, so it is still unused. It becomes usable again, but the user is not asked twice.
+      if (known.state === 'closed') store.answer(origin, known, { ...sent, state: 'ignored' });
+      else store.changeInvitation(origin, known, sent);
+    }
   }
 
   /** Applies a note to the chat that it names, or defers it until that chat is open. */
@@ -139,34 +150,4 @@ export class DirectInbox {
     // Otherwise defer the note, because the chat's log may not identify the partner yet.
     return isFromPartner || chatStageOf(chat) === null ? 'done' : 'later';
   }
-}
-
-/** Returns the invitation if this is a later copy of it. */
-function applyInvitation(inbox: Inbox, sent: Omit<ChatInvitation, 'state'>): ChatInvitation | null {
-  const earlier = inbox.invitations.filter(({ author }) => author === sent.author);
-  const known = earlier.find((invitation) => invitation.chat === sent.chat);
-  if (known === undefined) {
-    for (const invitation of earlier) if (invitation.state === 'open') invitation.state = 'ignored';
-    const dropped = earlier.slice(0, 1 - INVITATIONS_MAX);
-    const kept = inbox.invitations.filter((invitation) => !dropped.includes(invitation));
-    const state = inbox.hasLostAnswers === true ? 'ignored' : 'open';
-    inbox.invitations = [...kept, { ...sent, state }];
-  } else if (sent.sentAt > known.sentAt && known.isWithdrawn !== true) {
-    return Object.assign(known, sent);
-  }
-  return null;
-}
-
-/** Only the device that has sent an invitation can attach the first messages to it, or withdraw it. */
-function applyUpdate(
-  inbox: Inbox,
-  author: PeerKey,
-  note: Extract<DirectNote, { kind: 'first-texts' | 'withdrawal' }>,
-): void {
-  const sent = inbox.invitations.find(
-    (invitation) => invitation.chat === note.chat && invitation.author === author,
-  );
-  if (sent === undefined) return;
-  if (note.kind === 'first-texts') Object.assign(sent, { texts: note.texts, times: note.times });
-  else Object.assign(sent, { state: 'closed', isWithdrawn: true });
 }

@@ -31,8 +31,8 @@ export function notifyInvited(
  * device can admit the user.
  */
 export function notifyInviters(finder: ChatFinder, settingsStore: SettingsStore): void {
-  for (const { invitation, carrier } of finder.received) {
-    const { author, chat, isAccepted, pushed } = invitation;
+  for (const received of finder.received) {
+    const { author, chat, isAccepted, pushed } = received.invitation;
     const session =
       isAccepted === true && pushed !== 'answered' ? finder.sessionWithOrigin(chat) : null;
     if (session === null) continue;
@@ -42,11 +42,11 @@ export function notifyInviters(finder: ChatFinder, settingsStore: SettingsStore)
     const isDue = (): boolean =>
       isOpeningOrJoining(session) &&
       finder.sessionWithOrigin(chat) === session &&
-      invitation.isWithdrawn !== true &&
+      received.invitation.isWithdrawn !== true &&
       (text === undefined || texts().includes(text));
     const step =
       text === undefined ? { kind: 'accepted' as const } : { kind: 'answered' as const, text };
     if (step.kind === pushed || !isDue()) continue;
-    carrier.peer.pushSender.notifyDirect(author, { news: { ...step, chat }, isDue });
+    received.carrier.peer.pushSender.notifyDirect(author, { news: { ...step, chat }, isDue });
   }
 }

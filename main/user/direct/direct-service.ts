@@ -93,10 +93,9 @@ export class DirectService {
     this.reconciler = new Reconciler({
       ...deps,
       reconcile: () => this.#reconcileNow(),
-      save: () => this.#directStore.save(),
       onBusyChanged: () => deps.manager.notifyChanged(),
     });
-    for (const { invitations } of Object.values(this.#directStore.data.inboxes))
+    for (const { invitations } of this.#directStore.inboxes.values())
       for (const { chat } of invitations) deps.notifier.knownInvitations.add(chat);
   }
 
@@ -149,11 +148,14 @@ export class DirectService {
       if (received === undefined) return notReady(t.direct.isGone);
       if (answer === 'accept') return this.#show(await this.#accept(received));
       const ignore = (): null => {
-        this.#inbox.answer(received.carrier, received.invitation, 'ignored');
+        this.#directStore.answer(received.carrier.origin, received.invitation, {
+          state: 'ignored',
+        });
         return null;
       };
-      if (answer === 'ignore') return this.#directStore.transact(ignore);
-      return this.#directStore.batch(() => {
+      const { store } = this.#deps.settingsStore;
+      if (answer === 'ignore') return store.transact(ignore);
+      return store.batch(() => {
         ignore();
         return setBlocked(this.#context, received, true);
       });
@@ -171,7 +173,7 @@ export class DirectService {
   /** It holds at once, also if the disk refuses it for now. */
   #setBlocked(place: Args<'block'>, isOn: boolean): Promise<Outcome> {
     return this.#command((finder) =>
-      this.#directStore.batch(() => setBlockedAt(this.#context, finder, place, isOn)),
+      this.#deps.settingsStore.store.batch(() => setBlockedAt(this.#context, finder, place, isOn)),
     );
   }
 
@@ -207,7 +209,7 @@ export class DirectService {
   /** Reconciles if the event concerns the first texts of a chat whose addressee has not joined. */
   onGroupEvent(ref: GroupRef, { kind }: GroupEvent): void {
     const origin = this.#deps.settingsStore.group(ref)?.origin;
-    for (const [chat, { group, unsent }] of Object.entries(this.#directStore.sentInvitations)) {
+    for (const [chat, { group, unsent }] of this.#directStore.sentInvitations.entries()) {
       // The chat's messages have changed, and its first-texts note must follow.
       if (chat === origin && (kind === 'message-durable' || kind === 'rows-changed'))
         this.reconciler.reconcile();
@@ -288,10 +290,7 @@ export class DirectService {
     const begun = this.#finder().sessionWithOrigin(invitation.chat);
     const joined = begun === null ? await joinChat(this.#deps, received) : ok(begun.ref);
     if (joined.ok)
-      this.#directStore.batch(() => {
-        invitation.isAccepted = true;
-        this.#inbox.answer(carrier, invitation, 'closed');
-      });
+      this.#directStore.answer(carrier.origin, invitation, { state: 'closed', isAccepted: true });
     return joined;
   }
 
@@ -317,7 +316,7 @@ export class DirectService {
     notifyInviters(finder, this.#deps.settingsStore);
     await this.#deps.devices.sendChangedValues();
     this.#forgetLeftGroups();
-    forgetFirstTexts(finder);
+    forgetFirstTexts(finder, this.#directStore);
     this.#updateView();
   }
 
@@ -360,16 +359,14 @@ export class DirectService {
 
   #forgetLeftGroups(): void {
     const origins = new Set(this.#deps.settingsStore.groups().map(({ origin }) => origin));
-    const { inboxes, moved } = this.#directStore.data;
-    const { sentInvitations } = this.#directStore;
-    for (const byOrigin of [inboxes, moved]) {
-      for (const origin of Object.keys(byOrigin)) if (!origins.has(origin)) delete byOrigin[origin];
-    }
-    for (const [chat, { group }] of Object.entries(sentInvitations))
-      if (!origins.has(group)) delete sentInvitations[chat];
+    const { inboxes, moved, sentInvitations } = this.#directStore;
+    for (const rows of [inboxes, moved])
+      for (const origin of rows.keys()) if (!origins.has(origin)) rows.delete(origin);
+    for (const [chat, { group }] of sentInvitations.entries())
+      if (!origins.has(group)) sentInvitations.delete(chat);
     // An app without groups may pass to another user.
     const isEmpty = this.#deps.settingsStore.refs().length === 0;
-    if (isEmpty) this.#directStore.data.blocks = undefined;
+    if (isEmpty) this.#directStore.change({ blocks: undefined });
     this.#deps.synced.forget(({ kind, scope }) =>
       scope === PERSON ? isEmpty && kind === 'closing' : !origins.has(scope),
     );

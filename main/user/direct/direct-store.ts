@@ -1,11 +1,15 @@
 /** What this device remembers about direct chats outside their logs. */
 import { key } from '../../../shared/ipc/schemas.ts';
 import type { PersonKey } from '../../../shared/model.ts';
-import { StoredDocument } from '../../groups/store/stored-document.ts';
-import type { BlockChoice } from '../common/address-book.ts';
+import type { Inferred } from '../../../shared/util/inferred.ts';
+import { SplitTable } from '../../groups/store/split-table.ts';
+import type { Rows } from '../../groups/store/table.ts';
+import { type BlockChoice, currentIdsOf } from '../common/address-book.ts';
 import { markOf } from '../common/identity.ts';
+import { lastWriteOf } from '../common/last-writer-wins.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import type { SyncedValues } from '../synced/synced-values.ts';
+import type { Contact } from '../common/through-carrier.ts';
+import { rowOf, type SyncedValues } from '../synced/synced-values.ts';
 import { alias, chatId } from './direct-note.ts';
 import { DIRECT_TABLE } from './held-chats.ts';
 import * as v from 'valibot';
@@ -66,14 +70,21 @@ const schema = v.object({
   moved: v.record(chatId, v.array(v.string())),
 });
 
-export type ChatInvitation = v.InferOutput<typeof invitation>;
-export type SentChatInvitation = v.InferOutput<typeof sentInvitation>;
-export type Inbox = v.InferOutput<typeof inbox>;
+export type ChatInvitation = Inferred<typeof invitation>;
+export type SentChatInvitation = Inferred<typeof sentInvitation>;
+export type Inbox = Inferred<typeof inbox>;
 
-type DirectState = v.InferOutput<typeof schema>;
+type InvitationKey = Pick<ChatInvitation, 'author' | 'chat'>;
+type DirectState = Inferred<typeof schema>;
+
+const EMPTY_INBOX: Inbox = { from: 1, fork: '', invitations: [] };
 
 /** If a group's inbox is lost, its invitations are read from its log again. */
-export class DirectStore extends StoredDocument<DirectState> {
+export class DirectStore extends SplitTable<DirectState, 'inboxes' | 'moved' | 'offers'> {
+  readonly inboxes: Rows<Inbox> = this.rowsOf('inboxes');
+  /** By the chat's origin. The released file format names them `offers`. */
+  readonly sentInvitations: Rows<SentChatInvitation> = this.rowsOf('offers');
+  readonly moved: Rows<readonly string[]> = this.rowsOf('moved');
   readonly #synced: SyncedValues;
 
   constructor({ settingsStore }: ServiceDeps, synced: SyncedValues) {
@@ -81,17 +92,12 @@ export class DirectStore extends StoredDocument<DirectState> {
     const failSafe = (left: DirectState): DirectState => {
       const lost = settingsStore
         .groups()
-        .map(({ origin }): [string, Inbox] => [origin, { ...emptyInbox(), hasLostAnswers: true }]);
+        .map(({ origin }): [string, Inbox] => [origin, { ...EMPTY_INBOX, hasLostAnswers: true }]);
       return { ...left, inboxes: { ...Object.fromEntries(lost), ...left.inboxes } };
     };
     const split = { inboxes: 'entries', offers: 'entries', moved: 'entries' } as const;
     super(settingsStore.store, { name: DIRECT_TABLE, schema, split, empty, failSafe });
     this.#synced = synced;
-  }
-
-  /** By the chat's origin. The released file format names them `offers`. */
-  get sentInvitations(): DirectState['offers'] {
-    return this.data.offers;
   }
 
   /** See `OwnKnowledge.blocks`. */
@@ -102,14 +108,54 @@ export class DirectStore extends StoredDocument<DirectState> {
         ({ at, id: person, scope: origin, value: isOn }) =>
           [markOf({ carrier: { origin }, person: person as PersonKey }), { isOn, at }] as const,
       );
-    return new Map([...inGroups, ...Object.entries(this.data.blocks ?? {})]);
+    return new Map([...inGroups, ...Object.entries(this.head.blocks ?? {})]);
+  }
+
+  /** Keeps the later choice. */
+  storeBlock(contact: Contact, choice: BlockChoice): void {
+    const blocks = { ...this.head.blocks };
+    for (const id of currentIdsOf(contact)) blocks[id] = lastWriteOf(blocks[id], choice);
+    const stamped = { value: choice.isOn, at: choice.at };
+    this.store.batch(() => {
+      this.change({ blocks });
+      this.#synced.merge([rowOf(contact.carrier.origin, 'block', contact.person, stamped)]);
+    });
   }
 
   inboxOf(origin: string): Inbox {
-    return (this.data.inboxes[origin] ??= emptyInbox());
+    return this.inboxes.get(origin) ?? EMPTY_INBOX;
   }
-}
 
-function emptyInbox(): Inbox {
-  return { from: 1, fork: '', invitations: [] };
+  changeInbox(origin: string, fields: Partial<Inbox>): void {
+    this.inboxes.set(origin, { ...this.inboxOf(origin), ...fields });
+  }
+
+  /** The invitation as it is stored now in the inbox of the group `origin`. */
+  invitation(origin: string, { author, chat }: InvitationKey): ChatInvitation | undefined {
+    return this.inboxOf(origin).invitations.find(
+      (one) => one.chat === chat && one.author === author,
+    );
+  }
+
+  /** Does nothing if there is no such invitation. */
+  changeInvitation(origin: string, which: InvitationKey, fields: Partial<ChatInvitation>): void {
+    const known = this.invitation(origin, which);
+    if (known === undefined) return;
+    const { invitations } = this.inboxOf(origin);
+    this.changeInbox(origin, {
+      invitations: invitations.map((one) => (one === known ? { ...one, ...fields } : one)),
+    });
+  }
+
+  /** Stores the user's response to an invitation, for all their devices, in one commit with `fields`. */
+  answer(
+    origin: string,
+    which: InvitationKey,
+    fields: Partial<ChatInvitation> & { state: 'closed' | 'ignored' },
+  ): void {
+    this.store.batch(() => {
+      this.changeInvitation(origin, which, fields);
+      this.#synced.set(origin, 'chatAnswer', which.chat, fields.state);
+    });
+  }
 }

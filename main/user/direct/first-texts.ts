@@ -12,17 +12,17 @@ import type { ActiveMembership } from '../common/active-membership.ts';
 import { deviceKeysOf } from '../common/through-carrier.ts';
 import { type ChatFinder, isOpeningOrJoining } from './chat-finder.ts';
 import { type DirectNote, FIRST_TEXT_LENGTH_MAX, FIRST_TEXTS_MAX } from './direct-note.ts';
-import type { SentChatInvitation } from './direct-store.ts';
+import type { DirectStore, SentChatInvitation } from './direct-store.ts';
 import { ownTextsIn } from './move-messages.ts';
 
-/** Replaces the note if the texts or the invited devices have changed. */
+/** Replaces the note if the texts or the invited devices have changed. Resolves with the invitation as it is then. */
 export async function sendFirstTexts(
   chat: ActiveMembership,
   carrier: ActiveMembership,
   sent: SentChatInvitation,
-): Promise<void> {
+): Promise<SentChatInvitation> {
   const { openGroup } = chat.session;
-  if (openGroup === null) return;
+  if (openGroup === null) return sent;
   const first = (await ownTextsIn(chat, openGroup))
     .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
     .slice(0, FIRST_TEXTS_MAX);
@@ -34,14 +34,14 @@ export async function sendFirstTexts(
   const digest = hexOf(sha256(concatBytes(encodeNote(note), encodeUtf8(to.join()))));
   const isDue =
     sent.firstTexts === undefined ? texts.length > 0 : sent.firstTexts.digest !== digest;
-  if (!isDue || to.length === 0) return;
+  if (!isDue || to.length === 0) return sent;
   if (sent.firstTexts !== undefined)
     await carrier.peer.messages.deleteMessage({ message: sent.firstTexts.note });
   const written = await writeNote(carrier.peer, 'direct', note, to);
-  if (written === null) return;
-  sent.firstTexts = { note: written, digest };
+  if (written === null) return sent;
   // For a file or a list the note carries only the caption, so it does not count as a copy of such a message.
-  sent.unsent = first.filter(({ file, list }) => !file && !list).map(({ id }) => id);
+  const unsent = first.filter(({ file, list }) => !file && !list).map(({ id }) => id);
+  return { ...sent, firstTexts: { note: written, digest }, unsent };
 }
 
 /** Whether the note with the first texts is in the mailbox or with another member of the shared group. */
@@ -53,14 +53,13 @@ export function isHandedOff(
 }
 
 /** Deletes received first texts that will no longer be shown, because the sender's deletions can't reach these stored copies. */
-export function forgetFirstTexts(finder: ChatFinder): void {
+export function forgetFirstTexts(finder: ChatFinder, store: DirectStore): void {
   for (const received of finder.received) {
-    const { invitation } = received;
+    const { carrier, invitation } = received;
     if (invitation.texts === undefined || finder.isUsable(received)) continue;
     const session =
       invitation.isWithdrawn === true ? null : finder.sessionWithOrigin(invitation.chat);
     if (session !== null && isOpeningOrJoining(session)) continue;
-    delete invitation.texts;
-    delete invitation.times;
+    store.changeInvitation(carrier.origin, invitation, { texts: undefined, times: undefined });
   }
 }

@@ -20,16 +20,15 @@ export async function moveMessages(
   const source = from.session.openGroup;
   const target = to.session.openGroup;
   if (source === null || target === null) return false;
-  const moved = (store.data.moved[from.origin] ??= []);
+  const moved = (): readonly string[] => store.moved.get(from.origin) ?? [];
   await from.peer.files.loaded;
   for (;;) {
     const texts = await ownTextsIn(from, source);
-    const due = texts.filter(({ id }) => !moved.includes(id));
+    const due = texts.filter(({ id }) => !moved().includes(id));
     if (due.length === 0) return true;
     for (const text of due) {
       if (!(await resend(text, source, target)).ok) return false;
-      moved.push(text.id);
-      store.save();
+      store.moved.set(from.origin, [...moved(), text.id]);
     }
   }
 }

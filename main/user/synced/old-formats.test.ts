@@ -56,7 +56,8 @@ function startBriefly(root) {
 
 function start(root, reported = []) {
   const settingsStore = openSettingsStore(root, SILENT);
-  new DirectStore({ settingsStore }, syncedValuesOf(settingsStore)).save();
+  const direct = new DirectStore({ settingsStore }, syncedValuesOf(settingsStore));
+  expect(direct.inboxes.keys()).toEqual([group]);
   expect(new PeopleStore({ settingsStore }).inboxes.keys()).toEqual([group]);
   expect(settingsStore.damage.warnings.map(({ about }) => about)).toEqual(reported);
   return root;
