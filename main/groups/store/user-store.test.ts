@@ -9,7 +9,7 @@ import { createLogger } from '../../platform/logger.ts';
 import { openSettingsStore } from '../settings/settings-store.ts';
 import { refuseCommits } from '../settings/testing/full-disk.ts';
 import { damageRow, filesWith } from '../settings/testing/stored.ts';
-import { StoredDocument } from './stored-document.ts';
+import { SplitTable } from './split-table.ts';
 import { Table } from './table.ts';
 import { NewerDataError } from './user-store.ts';
 
@@ -48,7 +48,7 @@ function open() {
     failSafe,
   });
   const document = () =>
-    new StoredDocument(store, {
+    new SplitTable(store, {
       name: 'service',
       schema,
       split: { byName: 'entries' },
@@ -57,6 +57,10 @@ function open() {
     });
   const warnings = () => store.damage.warnings.map(({ about }) => about);
   return { document, settings, store, table, warnings, writer };
+}
+
+function contentOf(service) {
+  return { ...service.head, byName: Object.fromEntries(service.rowsOf('byName').entries()) };
 }
 
 test('a transaction sees its own writes, and commits the changed rows once', () => {
@@ -120,35 +124,54 @@ test('a refused tap is taken back, and a refused background change stays and is 
 test.each([
   ['at once', () => refuseCommits(root)],
   ['late, as in a browser', () => vi.spyOn(rows, 'whenDurable').mockResolvedValue(false)],
-])('a tap that the disk refuses %s restores a document in place', async (_, refuse) => {
-  const { document, table } = open();
+])('a tap that the disk refuses %s restores a split table', async (_, refuse) => {
+  const { document, store, table } = open();
   const service = document();
-  const held = (service.data.byName.ada = { n: 1 });
-  service.data.list.push({ n: 1 });
-  service.save();
-  const before = structuredClone(service.data);
+  const before = { list: [{ n: 1 }], byName: { ada: { n: 1 } } };
+  service.replace(before);
   refuse();
-  const result = await service.transactDurably(() => {
-    Object.assign(held, { n: 2, note: 'new' });
-    service.data.list.push({ n: 2 });
-    service.data.byName = { ben: { n: 3 } };
+  const result = await store.transactDurably(() => {
+    service.rowsOf('byName').set('ada', { n: 2, note: 'new' });
+    service.change({ list: [{ n: 2 }] });
+    service.rowsOf('byName').set('ben', { n: 3 });
     table.set('a', 1);
   });
   expect(result).toMatchObject(REFUSAL);
-  expect(service.data).toStrictEqual(before);
-  expect(service.data.byName.ada).toBe(held);
-  expect([open().document().data, open().table.entries()]).toEqual([before, []]);
+  expect(contentOf(service)).toStrictEqual(before);
+  expect([contentOf(open().document()), open().table.entries()]).toEqual([before, []]);
 });
 
-test('a document writes only the row that has changed', () => {
+test('a split table writes only the row that has changed, and its head with the first', () => {
   const service = open().document();
-  service.data.byName = { ada: { n: 1 }, ben: { n: 1 } };
-  service.save();
+  service.change({ list: [] });
+  expect(open().store.cells('service').size).toBe(0);
+  const byName = service.rowsOf('byName');
+  byName.set('ada', { n: 1 });
   const commit = vi.spyOn(rows, 'commit');
-  service.data.byName.ben.n = 2;
-  service.save();
-  service.save();
+  byName.set('ben', { n: 2 });
+  byName.set('ben', { n: 2 });
+  const { document, warnings } = open();
+  expect([contentOf(document()), warnings()]).toEqual([
+    { list: [], byName: { ada: { n: 1 }, ben: { n: 2 } } },
+    [],
+  ]);
   expect(commit.mock.calls).toEqual([[root, [['service', 'byName/ben', '{"n":2}']]]]);
+});
+
+test('a document that has entered whole is split, without the fields of its version', () => {
+  open().store.put('service', '', {
+    value: { list: [], byName: { ada: { n: 1, old: 1 } }, old: 1 },
+  });
+  open().document();
+  expect(
+    rows
+      .read(root)
+      .rows.filter(([table]) => table === 'service')
+      .sort(),
+  ).toEqual([
+    ['service', '', '{"list":[],"byName":{}}'],
+    ['service', 'byName/ada', '{"n":1}'],
+  ]);
 });
 
 test.each([
@@ -167,15 +190,15 @@ test.each([
 });
 
 test('a loss waits for a service that is loaded only in a later run', () => {
-  const service = open().document();
-  service.data.byName = { ada: { n: 1 }, ben: { n: 2 } };
-  service.save();
+  open()
+    .document()
+    .replace({ list: [], byName: { ada: { n: 1 }, ben: { n: 2 } } });
   damageRow(root, 'service', 'byName/ada');
   expect(open().warnings()).toEqual([]);
   expect(rows.read(root).damage).toBeNull();
   for (const reported of [['service'], []]) {
     const { document, warnings } = open();
-    expect(document().data).toEqual({ list: [{ n: -1 }], byName: { ben: { n: 2 } } });
+    expect(contentOf(document())).toEqual({ list: [{ n: -1 }], byName: { ben: { n: 2 } } });
     expect(warnings()).toEqual(reported);
   }
 });

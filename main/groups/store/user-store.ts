@@ -84,7 +84,7 @@ export class UserStore {
     return [...this.#tables.keys()];
   }
 
-  /** A table's rows without their types. Use a `Table` or a `StoredDocument`. */
+  /** A table's rows without their types. Use a `Table` or a `SplitTable`. */
   cells(table: string): ReadonlyMap<string, Cell> {
     return mapIn(this.#tables, table);
   }

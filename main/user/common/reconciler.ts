@@ -10,7 +10,7 @@ export interface ReconcilerDeps extends ServiceDeps {
   /** Must be idempotent: it runs after every change, and so a crash at any point loses nothing. Not called after the shutdown. */
   readonly reconcile: () => Promise<void>;
   /** Called after each command and each reconciliation. */
-  readonly save?: () => void;
+  readonly afterTask?: () => void;
   readonly onBusyChanged?: () => void;
   /** For tasks that wait for a group's disk, which may hang. */
   readonly hasTaskTimeout?: boolean;
@@ -72,8 +72,8 @@ export class Reconciler {
   }
 
   #enqueue<Value>(work: () => Value | Promise<Value>): Promise<Value> {
-    const { save, hasTaskTimeout } = this.#deps;
-    const done = this.#queue.then(work).finally(save);
+    const { afterTask, hasTaskTimeout } = this.#deps;
+    const done = this.#queue.then(work).finally(afterTask);
     const ended = done.catch(() => null);
     this.#queue = hasTaskTimeout
       ? this.#queue.then(() => waitAtMost(ended, TASK_TIMEOUT_MS))

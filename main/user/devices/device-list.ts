@@ -7,7 +7,7 @@ import { isDeviceLive, type SyncedGroup } from './synced-groups.ts';
 
 /** This device, then the others by age. A retired one stays listed while it is still a member somewhere. */
 export function listDevices(
-  state: DeviceState,
+  state: Omit<DeviceState, 'groups'>,
   all: readonly SyncedGroup[],
   retired: ReadonlySet<InstallationId>,
 ): readonly DeviceView[] {

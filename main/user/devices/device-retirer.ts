@@ -34,14 +34,16 @@ export class DeviceRetirer {
    * since only its maker knows which device a link is for; the remaining devices get new ones.
    */
   async retire(ids: readonly InstallationId[]): Promise<Result<readonly SyncedGroup[], PeerError>> {
-    const { deviceStore, syncedGroups } = this.#deps;
-    const { retired, self } = deviceStore.data;
+    const { deviceStore, settingsStore, syncedGroups } = this.#deps;
+    const { retired, self } = deviceStore.head;
     const all = syncedGroups.allIncludingUnshared();
-    const saved = await deviceStore.transactDurably(() => {
-      deviceStore.data.retired = [...new Set([...retired, ...ids])].filter((id) => id !== self.id);
+    const saved = await settingsStore.store.transactDurably(() => {
+      deviceStore.change({
+        retired: [...new Set([...retired, ...ids])].filter((id) => id !== self.id),
+      });
       // Mark the remaining devices as vouched for: the user was asked about each unvouched device, and chose to keep these.
       for (const { device } of all.flatMap(({ siblings }) => siblings)) {
-        const known = deviceStore.data.devices[device];
+        const known = deviceStore.head.devices[device];
         if (known !== undefined && !ids.includes(device))
           deviceStore.putDevice({ ...known, isVouched: true });
       }
@@ -75,7 +77,7 @@ export class DeviceRetirer {
     );
     for (const { key } of toRetire)
       if ((await peer.devices.retire({ device: key, force: true })).ok) this.#handled.add(key);
-    await revokeHeldRecoveryInvites(membership, this.#deps.deviceStore.data.retired);
+    await revokeHeldRecoveryInvites(membership, this.#deps.deviceStore.head.retired);
     rewindForgedMarks(membership);
     const forkKey = `${ref} ${status.groupId ?? ''}`;
     if (mustFork(membership) && !this.#handled.has(forkKey) && !this.#deps.manager.isShutDown) {
@@ -94,7 +96,7 @@ export class DeviceRetirer {
       if (!this.#handOverTargets.has(ref)) {
         this.#handOverTargets.set(ref, commit);
         await this.#deps.valueSync.send();
-        if (await sendStateIfDue(this.#deps, membership, true)) this.#deps.deviceStore.save();
+        await sendStateIfDue(this.#deps, membership, true);
       }
       const storedTo = (key: string): Seq =>
         peers.find((remote) => remote.key === key && remote.connected)?.commit ??

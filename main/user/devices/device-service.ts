@@ -77,7 +77,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   view(): Omit<DevicesView, 'media'> {
     const { manager, syncedGroups } = this.#deps;
-    const state = this.#deviceStore.data;
+    const state = this.#deviceStore.head;
     const includingUnshared = syncedGroups.allIncludingUnshared();
     const shared = includingUnshared.filter(({ ref }) => syncedGroups.isShared(ref));
     const { retired } = syncedGroups.trust(shared);
@@ -109,19 +109,17 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** See `GroupOffer.offeredBy`. */
   offeredBy(ref: GroupRef): readonly InstallationId[] {
-    return this.#deviceStore.data.groups[ref]?.offeredBy ?? [];
+    return this.#deviceStore.group(ref).offeredBy;
   }
 
   /** Joins groups as a further device of the user, in the background. Call it within a transaction or a batch, which it becomes part of. */
   joinGroups(offers: readonly GroupOffer[]): void {
     if (offers.length === 0) return;
     const offered = offers.map(({ invite }) => inviteKeyOf(invite));
-    const { data } = this.#deviceStore;
-    this.#deviceStore.transact(() => {
-      // Invites that were used here before are accepted too: a recovery file can be restored twice.
-      data.spent = data.spent.filter((key) => !offered.includes(key));
-      addOffers(this.#deps, offers);
-    });
+    const { spent } = this.#deviceStore.head;
+    // Invites that were used here before are accepted too: a recovery file can be restored twice.
+    this.#deviceStore.change({ spent: spent.filter((key) => !offered.includes(key)) });
+    addOffers(this.#deps, offers);
     this.#deps.settingsStore.store.afterwards(() => this.sync.scheduleReconcile(0));
   }
 
@@ -130,13 +128,13 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
     const membership = this.#deps.syncedGroups.get(session.ref);
     if (membership === null || rows.length === 0) return;
     this.valueSync.receive(rows, membership);
-    this.#saveAndNotify();
+    this.#deps.manager.notifyChanged();
   }
 
   /** Gives this device a new id and device key. Call when its data folder is a copy of another device's. */
   renewId(): void {
-    Object.assign(this.#deviceStore.data, createLocalDevice(this.#deps, this.#deps.defaultName));
-    this.#saveAndNotify();
+    this.#deviceStore.change(createLocalDevice(this.#deps, this.#deps.defaultName));
+    this.#deps.manager.notifyChanged();
   }
 
   async createPairingLink({ medium }: Args<'createPairingLink'>): Promise<null> {
@@ -164,8 +162,8 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async shareGroups(): Promise<ResponseTo<'shareGroups'>> {
-    const saved = await this.#deviceStore.transactDurably(() => {
-      this.#deviceStore.data.withheld = [];
+    const saved = await this.#deps.settingsStore.store.transactDurably(() => {
+      this.#deviceStore.change({ withheld: [] });
     });
     if (!saved.ok) return saved;
     void this.linking.end();
@@ -176,9 +174,11 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   renameDevice({ name }: Args<'renameDevice'>): null {
-    const { data } = this.#deviceStore;
-    data.self = { ...data.self, name: this.#nameFrom(name), version: (data.self.version ?? 0) + 1 };
-    this.#saveAndNotify();
+    const { self } = this.#deviceStore.head;
+    this.#deviceStore.change({
+      self: { ...self, name: this.#nameFrom(name), version: (self.version ?? 0) + 1 },
+    });
+    this.#deps.manager.notifyChanged();
     return null;
   }
 
@@ -187,7 +187,7 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
       const all = this.#deps.syncedGroups.allIncludingUnshared();
       return this.#retirer.retire(ids.flatMap((id) => aliasesOf(id, all)));
     });
-    this.#saveAndNotify();
+    this.#deps.manager.notifyChanged();
     if (!failed.ok) return failed;
     if (failed.value.length === 0) return ok(null);
     return notReady(
@@ -196,8 +196,8 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
   }
 
   async retireSelf({ isOn }: Args<'retireSelf'>): Promise<ResponseTo<'retireSelf'>> {
-    const saved = await this.#deviceStore.transactDurably(() => {
-      this.#deviceStore.data.isMoving = isOn;
+    const saved = await this.#deps.settingsStore.store.transactDurably(() => {
+      this.#deviceStore.change({ isMoving: isOn });
       this.#retirer.stopRetiringSelf();
     });
     this.#deps.manager.notifyChanged();
@@ -218,11 +218,13 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   /** Forgets a group that was removed from the list. A device that has handed over its last group gets a fresh identity. */
   forget(ref: GroupRef): void {
-    this.#deviceStore.forgetGroup(ref);
-    const state = this.#deviceStore.data;
-    if (state.isMoving && this.#groupsToHandOver().length === 0)
-      this.#deviceStore.replace(freshDeviceState(createLocalDevice(this.#deps, state.self.name)));
-    this.#saveAndNotify();
+    const { isMoving, self } = this.#deviceStore.head;
+    this.#deps.settingsStore.store.batch(() => {
+      this.#deviceStore.forgetGroup(ref);
+      if (isMoving && this.#groupsToHandOver().length === 0)
+        this.#deviceStore.replace(freshDeviceState(createLocalDevice(this.#deps, self.name)));
+    });
+    this.#deps.manager.notifyChanged();
   }
 
   async close(): Promise<void> {
@@ -233,11 +235,6 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   #nameFrom(typed: string): string {
     return truncateToBytes(typed.trim(), NAME_BYTES_MAX) || this.#deps.defaultName;
-  }
-
-  #saveAndNotify(): void {
-    this.#deviceStore.save();
-    this.#deps.manager.notifyChanged();
   }
 
   /** The groups that can't be shared: a device in `targets` is no member and can't join, or the group has failed to open on this device. */

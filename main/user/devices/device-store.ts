@@ -1,7 +1,9 @@
 /** What this device knows about the user's other devices. An app that was never linked has no such table. */
 import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { key } from '../../../shared/ipc/schemas.ts';
-import { StoredDocument } from '../../groups/store/stored-document.ts';
+import { SplitTable } from '../../groups/store/split-table.ts';
+import type { Rows } from '../../groups/store/table.ts';
+import { PROGRESS_DELAY_MS } from '../../groups/store/user-store.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import {
   deviceProofSchema,
@@ -75,11 +77,8 @@ const stateSchema = v.object({
   isMoving: v.boolean(),
 });
 
-/** A field gets a new value, and is never changed in place: the values are shared with notes and snapshots. */
-type Assignable<State> = { -readonly [Field in keyof State]: State[Field] };
-
-export type GroupSyncState = Assignable<Inferred<typeof groupStateSchema>>;
-export type DeviceState = Assignable<Inferred<typeof stateSchema>>;
+export type GroupSyncState = Inferred<typeof groupStateSchema>;
+export type DeviceState = Inferred<typeof stateSchema>;
 type KnownDevice = Inferred<typeof knownDeviceSchema>;
 
 /** Maximum number of spent invites that are remembered. It exceeds the number of groups that a person has. */
@@ -103,8 +102,19 @@ export function freshDeviceState({ secret, self }: LocalDevice): DeviceState {
   };
 }
 
-/** Changes take effect at once, and are on disk after {@link save}. */
-export class DeviceStore extends StoredDocument<DeviceState> {
+const FRESH_GROUP: GroupSyncState = {
+  notesFrom: 1,
+  keys: {},
+  issued: {},
+  offeredBy: [],
+  isFresh: true,
+  told: { keys: [], version: 0, marks: { readTo: 0 }, activeAt: 0 },
+};
+
+export class DeviceStore extends SplitTable<DeviceState, 'groups'> {
+  readonly #groups: Rows<GroupSyncState> = this.rowsOf('groups');
+  readonly #settingsStore: ServiceDeps['settingsStore'];
+
   /**
    * Without its head, the device starts with the new identity `self`. It keeps its group keys, so the other devices find it again. A group is
    * withheld if the head or its own row is lost, because either may have kept it from the other devices.
@@ -122,47 +132,49 @@ export class DeviceStore extends StoredDocument<DeviceState> {
       schema: stateSchema,
       split,
       empty,
-      savesEmpty: true,
       failSafe,
     });
-    const { id, kind, name, version = 0 } = this.data.self;
+    this.#settingsStore = settingsStore;
+    // With a table, the next start loads `DeviceService`, which removes any pairing that a crash has left.
+    this.storeHead();
+    const { id, kind, name, version = 0 } = this.head.self;
     // A backup has moved this device between the app and a browser.
     if ((kind === 'computer') !== (self.self.kind === 'computer'))
-      this.data.self = { ...self.self, id, name, version: version + 1 };
-  }
-
-  replace(state: DeviceState): void {
-    Object.assign(this.data, state);
+      this.change({ self: { ...self.self, id, name, version: version + 1 } });
   }
 
   /** Adds another of the user's devices, or replaces what is known of it. */
   putDevice(device: KnownDevice): void {
-    this.data.devices = { ...this.data.devices, [device.id]: device };
+    this.change({ devices: { ...this.head.devices, [device.id]: device } });
   }
 
   /** Does nothing if a newer offer has replaced this one. */
   dropOffer(offer: GroupOffer): void {
-    const others = Object.entries(this.data.arrivals).filter(([, queued]) => queued !== offer);
-    this.data.arrivals = Object.fromEntries(others);
+    const others = Object.entries(this.head.arrivals).filter(([, queued]) => queued !== offer);
+    this.change({ arrivals: Object.fromEntries(others) });
   }
 
   spendInvite(key: string): void {
-    this.data.spent = [...new Set([...this.data.spent, key])].slice(-SPENT_MAX);
+    this.change({ spent: [...new Set([...this.head.spent, key])].slice(-SPENT_MAX) });
   }
 
-  /** A group's state, created if missing. The object stays the same, and its changes are stored until the group is forgotten. */
-  group(ref: GroupRef): GroupSyncState {
-    const known = this.data.groups[ref];
-    if (known !== undefined) return known;
-    const told = { keys: [], version: 0, marks: { readTo: 0 }, activeAt: 0 };
-    const fresh = { notesFrom: 1, keys: {}, issued: {}, offeredBy: [], isFresh: true, told };
-    this.data.groups = { ...this.data.groups, [ref]: fresh };
-    return fresh;
+  group(ref: GroupRef, ifMissing = FRESH_GROUP): GroupSyncState {
+    return this.#groups.get(ref) ?? ifMissing;
+  }
+
+  /** Does nothing for a group that has been removed meanwhile. */
+  changeGroup(ref: GroupRef, fields: Partial<GroupSyncState>): void {
+    if ((this.#settingsStore.group(ref) ?? this.#settingsStore.join(ref)) !== null)
+      this.#groups.set(ref, { ...this.group(ref), ...fields });
+  }
+
+  /** Like {@link changeGroup}, for what has been read or sent. If a crash loses it, notes are read or sent again. */
+  trackProgress(ref: GroupRef, fields: Partial<GroupSyncState>): void {
+    this.store.later(PROGRESS_DELAY_MS, () => this.changeGroup(ref, fields));
   }
 
   forgetGroup(ref: GroupRef): void {
-    const { [ref]: _forgotten, ...groups } = this.data.groups;
-    this.data.groups = groups;
-    this.data.withheld = this.data.withheld.filter((otherRef) => otherRef !== ref);
+    this.#groups.delete(ref);
+    this.change({ withheld: this.head.withheld.filter((other) => other !== ref) });
   }
 }

@@ -39,7 +39,7 @@ export class DeviceSync {
   readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
 
   constructor(deps: DeviceContext, retirer: DeviceRetirer) {
-    const { deviceStore, logger } = deps;
+    const { deviceStore, logger, settingsStore } = deps;
     this.#deps = deps;
     this.#retirer = retirer;
     this.reconciler = new Reconciler({
@@ -54,11 +54,10 @@ export class DeviceSync {
         const { fork, notesFrom } = deviceStore.group(session.ref);
         return { fork, from: notesFrom };
       },
-      onRead: ({ session }, { fork, from }) => {
-        Object.assign(deviceStore.group(session.ref), { fork, notesFrom: from });
-        deviceStore.save();
-      },
-      handle: ({ session }, note) => this.#onNote(session.ref, note),
+      onRead: ({ session }, { fork, from }) =>
+        deviceStore.trackProgress(session.ref, { fork, notesFrom: from }),
+      handle: ({ session }, note) =>
+        settingsStore.store.batch(() => this.#onNote(session.ref, note)),
       logger,
     });
   }
@@ -68,11 +67,9 @@ export class DeviceSync {
   }
 
   /** Sends the read marks and values that the other devices lack. Resolves with whether a note was written. */
-  async sendReadMarks(): Promise<boolean> {
+  sendReadMarks(): Promise<boolean> {
     this.#readMarksDue.clear();
-    const isSent = await this.#sendStates(true);
-    this.#deps.deviceStore.save();
-    return isSent;
+    return this.#sendStates(true);
   }
 
   async #sendStates(includesReadMarks: boolean): Promise<boolean> {
@@ -82,6 +79,8 @@ export class DeviceSync {
       ),
       this.#deps.valueSync.send(),
     ]);
+    // The device may be about to sleep or quit.
+    if (includesReadMarks) this.#deps.settingsStore.store.flush();
     return sent.flat().includes(true);
   }
 
@@ -102,11 +101,11 @@ export class DeviceSync {
     await this.#servePhones();
     await revokeUnneededInvites(deps, syncedGroups.all());
     await inviteMissingDevices(deps, syncedGroups.all());
-    if (await this.#sendStates(false)) deviceStore.save();
+    await this.#sendStates(false);
     if (deps.labels.settlesInMs > 0) this.scheduleReconcile(deps.labels.settlesInMs);
-    const unsent = syncedGroups.all().filter(hasUnsentReadMarks);
+    const unsent = syncedGroups.all().filter((group) => hasUnsentReadMarks(deps, group));
     if (unsent.length > 0 && !manager.isShutDown) this.#readMarksDue.within(READ_MARKS_DELAY_MS);
-    if (!deviceStore.data.isMoving) return;
+    if (!deviceStore.head.isMoving) return;
     await this.#retirer.handOver(syncedGroups.all());
     const mayProgress = syncedGroups
       .all()
@@ -126,7 +125,7 @@ export class DeviceSync {
       return status.members.some((member) => member.key === key) ? 'done' : 'later';
     if (syncedGroups.trust().retired.has(author.device)) return 'done';
     if (note.kind === 'state')
-      trackDeviceProof(membership, key, { id: note.device.id, proof: note.proof });
+      trackDeviceProof(this.#deps, membership, key, { id: note.device.id, proof: note.proof });
     // In an untrusted group, defer a key's notes until the key is proven to belong to a device that is trusted on other grounds.
     if (!syncedGroups.trust().trusts(key)) return 'later';
     if (note.kind === 'state') {
@@ -141,8 +140,7 @@ export class DeviceSync {
         note.groups.map((offer) => withProvenance(author.device, offer)),
       );
     else if (note.kind === 'left')
-      deviceStore.data.leaving = [...new Set([...deviceStore.data.leaving, ...note.keys])];
-    deviceStore.save();
+      deviceStore.change({ leaving: [...new Set([...deviceStore.head.leaving, ...note.keys])] });
     manager.notifyChanged();
     return 'done';
   }
@@ -156,7 +154,7 @@ export class DeviceSync {
         continue;
       this.#triedKeySets.add(keys.join());
       await this.#notes.catchUp(membership);
-      if (this.#deps.deviceStore.data.leaving.includes(status.key)) continue;
+      if (this.#deps.deviceStore.head.leaving.includes(status.key)) continue;
       for (const device of keys) await peer.devices.retire({ device });
     }
   }
@@ -164,16 +162,16 @@ export class DeviceSync {
   async #leaveGroupsLeftElsewhere(): Promise<void> {
     const { deviceStore, leaving, syncedGroups } = this.#deps;
     for (const { session, status } of syncedGroups.all()) {
-      if (!deviceStore.data.leaving.includes(status.key)) continue;
+      if (!deviceStore.head.leaving.includes(status.key)) continue;
       await leaving.leave(session);
-      deviceStore.data.leaving = deviceStore.data.leaving.filter((key) => key !== status.key);
+      deviceStore.change({ leaving: deviceStore.head.leaving.filter((key) => key !== status.key) });
     }
   }
 
   /** Makes the groups reachable for the phones that load the web app from this app's page server. */
   async #servePhones(): Promise<void> {
     const { deviceStore, pages, syncedGroups } = this.#deps;
-    const phones = Object.values(deviceStore.data.devices).filter(
+    const phones = Object.values(deviceStore.head.devices).filter(
       ({ isAtPage }) => isAtPage === true,
     );
     if (!pages || phones.length === 0) return;

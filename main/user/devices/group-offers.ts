@@ -33,21 +33,25 @@ const CARRIERS_MAX = 2;
 
 /**
  * Invites a device to each of these groups that it can join. The invites don't expire, since the device may be offline
- * for weeks.
+ * for weeks. They are recorded as issued only after `send`, so a crash in between only repeats the offer.
  */
 export async function makeOffers(
   deps: DeviceContext,
   device: DeviceProfile,
   groups: readonly SyncedGroup[],
+  send?: (offers: readonly GroupOffer[]) => Promise<void>,
 ): Promise<readonly GroupOffer[]> {
+  const { deviceStore, settingsStore } = deps;
+  const invites = new Map<GroupRef, string>();
   const offers = await Promise.all(
     groups
       .filter((membership) => joinObstacleFor(device, membership) === null)
       .map(async (membership): Promise<GroupOffer[]> => {
-        const { peer, settings, syncState, status } = membership;
+        const { peer, ref, settings, status } = membership;
         const made = await peer.devices.makeInvite({ kind: 'link', until: 0, uses: 1 });
         if (!made.ok) return [];
-        syncState.issued = { ...syncState.issued, [made.value.key]: device.id };
+        const { syncState } = membership;
+        invites.set(ref, made.value.key);
         const keys = { ...syncState.keys, [status.key]: ownDeviceProofIn(deps, membership) };
         const { name, origin } = settings;
         const { offeredBy } = syncState;
@@ -59,19 +63,23 @@ export async function makeOffers(
         return [{ group: origin, invite: made.value.link, name, keys, offeredBy, ...current }];
       }),
   );
+  await send?.(offers.flat());
+  settingsStore.store.batch(() => {
+    for (const [ref, invite] of invites)
+      deviceStore.changeGroup(ref, {
+        issued: { ...deviceStore.group(ref).issued, [invite]: device.id },
+      });
+  });
   return offers.flat();
 }
 
-/**
- * In each group, the user's oldest device invites those of the user's devices that have never been members. The invites are recorded
- * as issued only after the notes are written, so a crash in between only repeats the offer.
- */
+/** In each group, the user's oldest device invites those of the user's devices that have never been members. */
 export async function inviteMissingDevices(
   deps: DeviceContext,
   all: readonly SyncedGroup[],
 ): Promise<void> {
   const { deviceStore, syncedGroups } = deps;
-  const { devices, isMoving, self } = deviceStore.data;
+  const { devices, isMoving, self } = deviceStore.head;
   const { trusts, retired } = syncedGroups.trust(all);
   if (retired.has(self.id)) return;
   for (const device of Object.values(devices)) {
@@ -83,10 +91,9 @@ export async function inviteMissingDevices(
         !membership.ownDevices.some((member) => member.device === device.id) &&
         !invitedDevicesIn(membership).includes(device.id),
     );
-    const offers = await makeOffers(deps, device, missing);
-    if (offers.length === 0) continue;
-    for (const note of notesWithOffers(offers)) await sendToDevice(note, device.id, carriers);
-    deviceStore.save();
+    await makeOffers(deps, device, missing, async (offers) => {
+      for (const note of notesWithOffers(offers)) await sendToDevice(note, device.id, carriers);
+    });
   }
 }
 

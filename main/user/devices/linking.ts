@@ -66,7 +66,7 @@ export class Linking {
 
   /** Starts linking on the existing device, which shows a pairing link. */
   async startPairing(medium: PairingMedium): Promise<void> {
-    const { deviceStore, manager, pairing } = this.#deps;
+    const { manager, pairing } = this.#deps;
     const ended = this.end();
     const initiator = new PairingInitiator({
       pairing,
@@ -78,8 +78,6 @@ export class Linking {
       onChanged: () => manager.notifyChanged(),
     });
     this.#initiator = initiator;
-    // Create the devices' table now: the next start then loads `DeviceService`, which removes any pairing that a crash has left.
-    deviceStore.save();
     await ended;
     if (this.#initiator === initiator) await initiator.start();
   }
@@ -92,7 +90,7 @@ export class Linking {
   async makeLinks(): Promise<DeviceLinks> {
     const { deviceStore, manager, syncedGroups, sync } = this.#deps;
     const linkTo = async (membership: SyncedGroup | null): Promise<string | null> =>
-      membership === null || joinObstacleFor(deviceStore.data.self, membership) !== null
+      membership === null || joinObstacleFor(deviceStore.head.self, membership) !== null
         ? null
         : makeCopiedLink(membership);
     const refs = this.#currentGroups();
@@ -147,7 +145,6 @@ export class Linking {
       this.#responder = null;
       return this.#showError(t.devices.request.alreadyLinked);
     }
-    this.#deps.deviceStore.save();
     const identity = createLocalDevice(this.#deps, name);
     await this.#responder.accept(identity.self, (...granted) =>
       this.#becomeLinked(identity, ...granted),
@@ -161,7 +158,7 @@ export class Linking {
   withholdGroups(): boolean {
     if (this.#isLinked) return false;
     const withheld = this.#currentGroups();
-    this.#deps.deviceStore.data.withheld = withheld;
+    this.#deps.deviceStore.change({ withheld });
     if (withheld.length > 0) this.#notice = { kind: 'sharing' };
     return true;
   }
@@ -215,18 +212,17 @@ export class Linking {
 
   /** Records the confirmed device and makes its invites. It is persisted before they are sent, so that it can always be retired. */
   #grant(device: DeviceProfile, medium: PairingMedium): ReturnType<PairingInitiatorDeps['grant']> {
-    const { deviceStore, syncedGroups, sync } = this.#deps;
+    const { deviceStore, settingsStore, syncedGroups, sync } = this.#deps;
     return sync.reconciler.command(async () => {
-      const { devices, self } = deviceStore.data;
+      const { devices, self } = deviceStore.head;
       const { trusts } = syncedGroups.trust();
       const others = Object.values(devices).filter(({ id }) => trusts(id));
       const isAtPage = medium === 'wifi';
-      const saved = await deviceStore.transactDurably(() =>
+      const saved = await settingsStore.store.transactDurably(() =>
         deviceStore.putDevice({ ...device, linkedAt: wallNow(), isVouched: true, isAtPage }),
       );
       if (!saved.ok) return saved;
       const offers = await makeOffers(this.#deps, device, syncedGroups.all());
-      deviceStore.save();
       // Parsing drops the fields that are local to this device, such as `isAtPage`.
       const known = [{ ...self, isVouched: true }, ...others];
       return ok({ offers, devices: known.map((profile) => v.parse(vouchedSchema, profile)) });
@@ -238,8 +234,8 @@ export class Linking {
     devices: readonly VouchedProfile[],
     offers: readonly GroupOffer[],
   ): boolean {
-    const { deviceStore, sync } = this.#deps;
-    const linked = deviceStore.transact(() => {
+    const { deviceStore, settingsStore, sync } = this.#deps;
+    const linked = settingsStore.store.transact(() => {
       deviceStore.replace({
         ...freshDeviceState({ secret, self: { ...self, linkedAt: wallNow() } }),
         devices: Object.fromEntries(devices.map((profile) => [profile.id, profile])),
@@ -248,7 +244,7 @@ export class Linking {
       addOffers(this.#deps, offers);
     });
     if (!linked.ok) return false;
-    if (deviceStore.data.withheld.length > 0) this.#notice = { kind: 'sharing' };
+    if (deviceStore.head.withheld.length > 0) this.#notice = { kind: 'sharing' };
     sync.scheduleReconcile(0);
     return true;
   }

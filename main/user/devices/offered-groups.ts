@@ -11,13 +11,14 @@ import { cancelRefusedJoins, isRefusedJoin, joinsTo, storeJoin } from '../../gro
 
 /** Queues offers, except those with a spent invite. A group's newer offer replaces its older one, and is tried if the older is refused. */
 export function addOffers(deps: DeviceContext, offers: readonly GroupOffer[]): void {
-  const { data } = deps.deviceStore;
+  const { deviceStore } = deps;
   for (const offer of offers) {
     // Before the join, or the first read receipt would be out already.
     deps.valueSync.receive(offer.values ?? [], null);
     const key = inviteKeyOf(offer.invite);
-    if (key !== null && !data.spent.includes(key))
-      data.arrivals = { ...data.arrivals, [offer.group]: offer };
+    const { arrivals, spent } = deviceStore.head;
+    if (key !== null && !spent.includes(key))
+      deviceStore.change({ arrivals: { ...arrivals, [offer.group]: offer } });
   }
 }
 
@@ -30,15 +31,16 @@ export async function advanceOffers(
   all: readonly SyncedGroup[],
 ): Promise<boolean> {
   const { deviceStore } = deps;
-  for (const offer of Object.values(deviceStore.data.arrivals)) {
+  for (const offer of Object.values(deviceStore.head.arrivals)) {
     const parsed = parseDeviceLink(offer.invite);
     const memberships = all.filter(({ settings }) => settings.origin === offer.group);
     const step = parsed.ok ? await advanceOffer(deps, offer, parsed.value, memberships) : 'done';
     if (step === 'unsaved') return false;
     if (step === 'waiting') continue;
-    if (parsed.ok) deviceStore.spendInvite(parsed.value.bearerInvite.invite.key);
-    deviceStore.dropOffer(offer);
-    deviceStore.save();
+    deps.settingsStore.store.batch(() => {
+      if (parsed.ok) deviceStore.spendInvite(parsed.value.bearerInvite.invite.key);
+      deviceStore.dropOffer(offer);
+    });
   }
   return true;
 }
@@ -56,7 +58,7 @@ async function advanceOffer(
   const isTrusted = (offer.offeredBy ?? []).every(syncedGroups.trust().trusts);
   if (membership !== undefined) {
     for (const [key, deviceProof] of Object.entries(offer.keys ?? {}))
-      trackDeviceProof(membership, key, deviceProof);
+      trackDeviceProof(deps, membership, key, deviceProof);
     if (!isTrusted) return 'done';
     const { session } = membership;
     if (offer.marks !== undefined) session.readTracker.sync.adopt(offer.marks);
@@ -77,7 +79,7 @@ async function advanceOffer(
   // Both devices have joined as separate people. Only the device that joined later rejoins, so both reach the same decision.
   const isEarlier = ({ status }: SyncedGroup): boolean =>
     firstJoinOf(personKeyOf(status), status.members) < firstJoinOf(person, status.members);
-  if (memberships.some(isEarlier) || deviceStore.data.spent.includes(link.bearerInvite.invite.key))
+  if (memberships.some(isEarlier) || deviceStore.head.spent.includes(link.bearerInvite.invite.key))
     return 'done';
   return join(deps, offer, link);
 }
@@ -91,15 +93,13 @@ async function join(
   const ref = settingsStore.newRef();
   const requested = { id: null, name, host, port: 0 };
   const target = joinTargetOf({ inviteLink: invite, isDevice: true });
-  const start = await storeJoin(deps, { ref, requested, target, stayedOutAt }, () =>
-    deviceStore.transact(() => {
-      // A device whose user has yet to agree makes links without public servers.
-      if (stayedOutAt === undefined && leadsToPublicServers(target))
-        settingsStore.allowPublicServers();
-      deviceStore.group(ref).offeredBy = offeredBy;
-      deviceStore.spendInvite(link.bearerInvite.invite.key);
-    }),
-  );
+  const start = await storeJoin(deps, { ref, requested, target, stayedOutAt }, () => {
+    // A device whose user has yet to agree makes links without public servers.
+    if (stayedOutAt === undefined && leadsToPublicServers(target))
+      settingsStore.allowPublicServers();
+    deviceStore.changeGroup(ref, { offeredBy });
+    deviceStore.spendInvite(link.bearerInvite.invite.key);
+  });
   if (!start.ok) return 'unsaved';
   await cancelRefusedJoins(deps, { ref, target });
   if ((await start.value()).ok) windows.reportAutomaticJoin(ref);

@@ -26,7 +26,7 @@ export function ownDeviceProofIn(
   deps: DeviceContext,
   { settings, status }: SyncedGroup,
 ): DeviceProof {
-  return signDeviceProof(deps.deviceStore.data.secret, settings.origin, status.key);
+  return signDeviceProof(deps.deviceStore.head.secret, settings.origin, status.key);
 }
 
 export function readMarksIn({ session, settings: stored, status }: SyncedGroup): SyncedMarks {
@@ -45,8 +45,11 @@ export function readMarksIn({ session, settings: stored, status }: SyncedGroup):
  * Whether this device has read marks that another device may lack. Updates `syncState.told` if the others are known to be in sync. Ignores a
  * mark that has advanced only over entries without a chat message: a note is such an entry, so each note would trigger another.
  */
-export function hasUnsentReadMarks(membership: SyncedGroup): boolean {
-  const { session, settings, siblings, syncState, status } = membership;
+export function hasUnsentReadMarks(
+  { deviceStore }: DeviceContext,
+  membership: SyncedGroup,
+): boolean {
+  const { ref, session, settings, siblings, syncState, status } = membership;
   if (siblings.length === 0) return false;
   const marks = readMarksIn(membership);
   // `activeAt` ignores threads and muted topics.
@@ -58,14 +61,15 @@ export function hasUnsentReadMarks(membership: SyncedGroup): boolean {
   const areAllInSync =
     status.pendingCount === 0 && siblings.every(({ key }) => isDeviceLive(status, key));
   if ((areAllInSync || session.readTracker.sync.wasLastReadElsewhere) && session.isAllRead)
-    syncState.told = { ...syncState.told, marks, activeAt: settings.activeAt };
-  return !isDeepEqual(marks, syncState.told.marks);
+    deviceStore.trackProgress(ref, {
+      told: { ...syncState.told, marks, activeAt: settings.activeAt },
+    });
+  return !isDeepEqual(marks, membership.syncState.told.marks);
 }
 
 /**
  * Writes a state note if there is a new device, or this device's name has changed. With `includesReadMarks`, unsent read marks also
  * trigger a note. Resolves with whether a note was written.
- * The caller saves the store, once for all groups.
  */
 export async function sendStateIfDue(
   deps: DeviceContext,
@@ -74,32 +78,33 @@ export async function sendStateIfDue(
 ): Promise<boolean> {
   const { session, peer, settings, siblings, syncState } = membership;
   if (siblings.length === 0) return false;
-  const device = deps.deviceStore.data.self;
+  const device = deps.deviceStore.head.self;
   const { version = 0 } = device;
   const { told } = syncState;
   const keys = siblings.map(({ key }) => key);
   const isDue =
     keys.some((key) => !told.keys.includes(key)) ||
     version !== told.version ||
-    (includesReadMarks && hasUnsentReadMarks(membership));
+    (includesReadMarks && hasUnsentReadMarks(deps, membership));
   if (!isDue) return false;
   const marks = readMarksIn(membership);
   const activeAt = session.isAllRead ? settings.activeAt : told.activeAt;
   const { proof } = ownDeviceProofIn(deps, membership);
   const note: StateNote = { kind: 'state', device, proof, marks };
   if ((await writeNote(peer, 'devices', note, keys)) === null) return false;
-  syncState.told = { keys, version, marks, activeAt };
+  deps.deviceStore.trackProgress(membership.ref, { told: { keys, version, marks, activeAt } });
   return true;
 }
 
 /** Records which device owns a key. The first proof of a key with a valid signature wins. */
 export function trackDeviceProof(
-  { settings, syncState }: SyncedGroup,
+  { deviceStore }: DeviceContext,
+  { ref, settings, syncState }: SyncedGroup,
   key: PeerKey,
   proof: DeviceProof,
 ): void {
   if (!(key in syncState.keys) && isValidDeviceProof(proof, settings.origin, key))
-    syncState.keys = { ...syncState.keys, [key]: proof };
+    deviceStore.changeGroup(ref, { keys: { ...syncState.keys, [key]: proof } });
 }
 
 /** Applies another device's note; `seq` is null while it is pending. */
@@ -108,7 +113,7 @@ export function applyStateNote(
   membership: SyncedGroup,
   { author: key, content: note, seq }: ParsedNote<StateNote>,
 ): void {
-  const { devices, self } = deps.deviceStore.data;
+  const { devices, self } = deps.deviceStore.head;
   const { id, version = 0 } = note.device;
   const isAuthorsProfile = membership.syncState.keys[key]?.id === id && id !== self.id;
   const isIdTaken = membership.siblings.some(

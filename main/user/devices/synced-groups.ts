@@ -21,6 +21,7 @@ export interface UserDevice extends MemberDevice {
 export interface SyncedGroup extends ActiveMembership {
   readonly ref: GroupRef;
   readonly settings: GroupSettings;
+  /** As it is stored at the time of reading. */
   readonly syncState: GroupSyncState;
   /** This device and all others that the user has ever had in this group, oldest first. */
   readonly ownDevices: readonly UserDevice[];
@@ -68,7 +69,7 @@ export class SyncedGroups {
   }
 
   isShared(ref: GroupRef): boolean {
-    return !this.#deps.deviceStore.data.withheld.includes(ref);
+    return !this.#deps.deviceStore.head.withheld.includes(ref);
   }
 
   #find(ref: GroupRef): SyncedGroup | null {
@@ -79,15 +80,24 @@ export class SyncedGroups {
     if (running === null || settings === null) return null;
     const { status } = running;
     const syncState = deviceStore.group(ref);
-    const ownDevices = identifyDevices(status, syncState, deviceStore.data.self.id);
+    const ownDevices = identifyDevices(status, syncState, deviceStore.head.self.id);
     const siblings = ownDevices.filter(
       (member) => member.key !== status.key && !isFormerMember(member),
     );
-    return { ...running, ref, settings, syncState, ownDevices, siblings };
+    return {
+      ...running,
+      ref,
+      settings,
+      ownDevices,
+      siblings,
+      get syncState() {
+        return deviceStore.group(ref, syncState);
+      },
+    };
   }
 
   trust(all: readonly SyncedGroup[] = this.all()): Trust {
-    return trustOf(this.#deps.deviceStore.data, all);
+    return trustOf(this.#deps.deviceStore.head, all);
   }
 }
 

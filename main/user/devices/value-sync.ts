@@ -94,7 +94,7 @@ export class ValueSync implements ValueExchange {
       for (const group of about === 'group' ? [carrier] : this.#deps.syncedGroups.all())
         for (const { device, key } of group.siblings) {
           const wasTold = group.syncState.toldValues?.[key]?.[about] === before[about].digest;
-          if (informed.has(device) && (wasTold || hasHadAll)) mark(group, key, about, digest);
+          if (informed.has(device) && (wasTold || hasHadAll)) this.#mark(group, key, about, digest);
         }
     }
   }
@@ -114,10 +114,9 @@ export class ValueSync implements ValueExchange {
       const fresh = newest.filter(({ syncState }) => syncState.isFresh === true);
       for (const group of fresh) {
         applyToApp(this.#contextOf(group), synced.rowsIn(group.origin));
-        delete group.syncState.isFresh;
+        deviceStore.changeGroup(group.ref, { isFresh: undefined });
       }
       for (const group of newest) readFromApp(this.#contextOf(group));
-      if (fresh.length > 0) deviceStore.save();
     });
   }
 
@@ -128,7 +127,7 @@ export class ValueSync implements ValueExchange {
   /** Without the rows whose id is a withheld group. */
   #personPart(): Part {
     const { deviceStore, settingsStore, synced } = this.#deps;
-    const withheld = deviceStore.data.withheld.map((ref) => settingsStore.group(ref)?.origin);
+    const withheld = deviceStore.head.withheld.map((ref) => settingsStore.group(ref)?.origin);
     return this.#partOf(
       synced.rowsIn(PERSON).filter(([key]) => !withheld.includes(placeOf(key).id)),
     );
@@ -142,7 +141,7 @@ export class ValueSync implements ValueExchange {
   }
 
   async #sendNow(): Promise<boolean> {
-    const { deviceStore, recoveryBoxesOf, synced, syncedGroups } = this.#deps;
+    const { recoveryBoxesOf, synced, syncedGroups } = this.#deps;
     const all = syncedGroups.all();
     this.#read(all);
     this.#sentRevision = synced.revision;
@@ -156,18 +155,17 @@ export class ValueSync implements ValueExchange {
     const sent = await allInTimeSlices(heard, (group) =>
       this.#sendIn(group, hasOnlyChats || !isChat(group) ? person : null, trust),
     );
-    if (sent.includes(true)) deviceStore.save();
     return sent.includes(true);
   }
 
   async #sendIn(group: SyncedGroup, person: Part | null, { trusts }: Trust): Promise<boolean> {
-    const { peer, ref, siblings, syncState } = group;
+    const { peer, ref, siblings } = group;
     const files = this.#deps.recoveryBoxesOf(ref);
     const parts = { group: this.#groupPart(group), person };
     const dueFor = (audience: string): About[] =>
       (['group', 'person'] as const).filter((about) => {
         const digest = parts[about]?.digest;
-        if (digest === undefined || digest === syncState.toldValues?.[audience]?.[about])
+        if (digest === undefined || digest === group.syncState.toldValues?.[audience]?.[about])
           return false;
         return about === 'group' || files.includes(audience) || trusts(audience);
       });
@@ -183,19 +181,17 @@ export class ValueSync implements ValueExchange {
         isSent = true;
       }
       for (const about of due)
-        for (const one of alike) mark(group, one, about, parts[about]?.digest);
+        for (const one of alike) this.#mark(group, one, about, parts[about]?.digest);
     }
     return isSent;
   }
-}
 
-function mark({ syncState }: SyncedGroup, audience: string, about: About, digest?: string): void {
-  const { toldValues = {} } = syncState;
-  if (toldValues[audience]?.[about] !== digest)
-    syncState.toldValues = {
-      ...toldValues,
-      [audience]: { ...toldValues[audience], [about]: digest },
-    };
+  #mark({ ref, syncState }: SyncedGroup, audience: string, about: About, digest?: string): void {
+    const { toldValues: known = {} } = syncState;
+    if (known[audience]?.[about] === digest) return;
+    const toldValues = { ...known, [audience]: { ...known[audience], [about]: digest } };
+    this.#deps.deviceStore.trackProgress(ref, { toldValues });
+  }
 }
 
 /** Packs rows into as few notes as their order allows. */

@@ -1,7 +1,7 @@
 /** Keeps a chat offline at the start if the user has blocked anybody, and it has never been compared with the blocks. closings.ts releases it. */
 import * as v from 'valibot';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { peekDocument } from '../../groups/store/stored-document.ts';
+import { peekDocument } from '../../groups/store/split-table.ts';
 import { mayHaveBlocks } from '../synced/synced-table.ts';
 
 export const DIRECT_TABLE = 'direct';

@@ -54,7 +54,7 @@ export class RecoveryService {
     this.reconciler = new Reconciler({
       ...deps,
       reconcile: () => this.#reconcileNow(),
-      save: () => this.#updateView(),
+      afterTask: () => this.#updateView(),
     });
     this.#maker = lazy(
       async () => new (await import('./recovery-file-maker.ts')).RecoveryFileMaker(this.#deps),

@@ -3,7 +3,7 @@ import * as v from 'valibot';
 import { key, notificationLevel } from '../../../shared/ipc/schemas.ts';
 import { closingSchema } from '../../groups/settings/settings-schema.ts';
 import type { SettingsStore } from '../../groups/settings/settings-store.ts';
-import { peekDocument } from '../../groups/store/stored-document.ts';
+import { peekDocument } from '../../groups/store/split-table.ts';
 import { ONLY, pictureFile, shortIdOf } from './kinds.ts';
 import { PERSON, type Row, rowOf } from './synced-values.ts';
 

@@ -14,7 +14,7 @@ import {
   markLost,
   warnOfDamage,
 } from '../../store/losses.ts';
-import { HEAD, peekDocument } from '../../store/stored-document.ts';
+import { HEAD, peekDocument } from '../../store/split-table.ts';
 import { NewerDataError, textOf, type UserStore } from '../../store/user-store.ts';
 import type { SettingsContent } from '../settings-schema.ts';
 import { type SettingsTables, STRICTEST_PRIVACY } from '../settings-tables.ts';

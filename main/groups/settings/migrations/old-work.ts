@@ -4,7 +4,7 @@
  */
 import { parseJson } from '../../../../shared/util/parse-json.ts';
 import { isDeepEqual } from '../../../util/deep-equal.ts';
-import { HEAD } from '../../store/stored-document.ts';
+import { HEAD } from '../../store/split-table.ts';
 import { textOf, type UserStore } from '../../store/user-store.ts';
 import type { SettingsTables } from '../settings-tables.ts';
 import * as v from 'valibot';
