@@ -1,5 +1,5 @@
 /** What a headless peer does for programs: it answers the requests of `lockstep send` and `lockstep hook`, and holds the hooks. */
-import type { MessageId, PeerError, SendOutcome } from '../../../shared/model.ts';
+import type { PeerError, SendOutcome } from '../../../shared/model.ts';
 import { selfMemberOf } from '../../../shared/persons.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
@@ -13,7 +13,6 @@ import type {
 import { CommandQueue } from '../command-queue.ts';
 import { sendFileAt } from '../files.ts';
 import { topicRefOf } from '../json/commands/fields.ts';
-import { DeliveryEvidence } from './delivery-evidence.ts';
 import { type Hook, type PeerRole, ProgramFile, type ProgramFileDeps } from './program-file.ts';
 
 const NOT_READY: PeerError = {
@@ -33,13 +32,12 @@ export class ProgramHost {
   readonly queue = new CommandQueue();
   readonly handlers: Pick<ControlHandlers, ProgramRequest> = {
     send: (request) => this.#inTurn((peer, onQueued) => this.#send(peer, request, onQueued)),
-    delivered: (message) => this.#withPeer((peer) => this.#hasLeft(peer, message)),
+    delivered: (message) => this.#withPeer(async (peer) => ok(await peer.hasLeft(message))),
     hooks: () => ok(this.#listedHooks()),
     addhook: (request) => this.#inTurn((peer) => this.#addHook(peer, request)),
     removehook: (name) => worded(this.#file?.remove(name) ?? err(NOT_READY.message)),
   };
   readonly #deps: ProgramFileDeps;
-  readonly #evidence = new DeliveryEvidence();
   /** Null until the folder is locked. */
   #file: ProgramFile | null = null;
   #peer: Peer | null = null;
@@ -57,7 +55,6 @@ export class ProgramHost {
   }
 
   onEvent(event: PeerEvent): void {
-    this.#evidence.onEvent(event);
     if (event.kind === 'ready') this.#isReady = true;
     if (event.kind === 'closed') [this.#peer, this.#isReady] = [null, false];
   }
@@ -113,10 +110,6 @@ export class ProgramHost {
       ? peer.messages.sendText(message)
       : this.queue.whileCopying(sendFileAt(peer, file, { ...message, onWarning })));
     return sent.ok ? ok({ message: sent.value, warnings }) : sent;
-  }
-
-  async #hasLeft(peer: Peer, message: MessageId): Promise<ControlResponses['delivered']> {
-    return ok(await this.#evidence.hasLeft(peer, message));
   }
 
   #listedHooks(): readonly { name: string; topic: string | null }[] {

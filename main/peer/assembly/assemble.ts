@@ -65,6 +65,7 @@ import { DepartureProof } from '../services/departure-proof.ts';
 import { Diagnostics } from '../services/diagnostics.ts';
 import { FeatureAnnouncer } from '../services/feature-announcer.ts';
 import { ForkAnnouncements } from '../services/fork-announcements.ts';
+import { Handoffs } from '../services/handoffs.ts';
 import { Healing } from '../services/healing.ts';
 import { HoleFiller } from '../services/hole-filler.ts';
 import { LearnerEnforcer } from '../services/learner-enforcer.ts';
@@ -277,14 +278,19 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     lostDeletions,
     memberConfirmation,
   });
-  const debts = new Debts(groupParts);
-  const departureProof = new DepartureProof(groupParts);
+  const handoffs: Handoffs = new Handoffs({
+    ...groupParts,
+    files,
+    isMailed: (record, holders) => mailbox.hasLeft(record, holders),
+  });
+  const debts = new Debts({ ...groupParts, handoffs });
   const services: ServiceParts = {
     ...groupParts,
     accessEnforcer,
     debts,
-    departureProof,
+    departureProof: new DepartureProof({ ...groupParts, handoffs }),
     files,
+    handoffs,
     ownExclusion,
     recentExchange,
     recentSource,
@@ -299,7 +305,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     logEvidence,
     memberConfirmation,
     voidErasures: new VoidErasures({ ...groupParts, files }),
-    storageReceipts: new StorageReceipts({ ...groupParts, debts, departureProof }),
+    storageReceipts: new StorageReceipts({ ...groupParts, debts, handoffs }),
   };
 
   // commands/ and the features

@@ -3,7 +3,7 @@
  * assemble.ts wires the components around the replica.
  */
 import type { Finding } from '../../../shared/diagnostics/findings.ts';
-import type { PeerError, PeerId, Seq } from '../../../shared/model.ts';
+import type { MessageId, PeerError, PeerId, Seq } from '../../../shared/model.ts';
 import type { EphemeralFrame, ReadReceipt } from '../../../shared/protocol/ephemeral.ts';
 import type { Rulings } from '../../../shared/record/roster/roster.ts';
 import type { Debt } from '../../../shared/status/debt.ts';
@@ -143,7 +143,6 @@ interface PublicParts extends Pick<
     | 'finishUploads'
     | 'flush'
     | 'hasHistoryAt'
-    | 'hasLeft'
     | 'introduce'
     | 'ownKeys'
     | 'isOn'
@@ -261,12 +260,12 @@ function publicApiOf(parts: AssembledPeer) {
 
     /** After {@link depart}: whether a relay or a member that stays has all records and files of this device. */
     isAllDelivered(mode: Exclude<StopMode, 'graceful'>): boolean {
-      const { departureProof, files, mailbox } = parts;
-      return departureProof.holds(
-        mode === 'depart-as-person',
-        files.mayHaveOnlyCopy,
-        mailbox.hasLeft,
-      );
+      return parts.departureProof.holds(mode === 'depart-as-person', parts.files.mayHaveOnlyCopy);
+    },
+
+    /** Whether a relay or another person has a message of this device, with its file. */
+    hasLeft(message: MessageId): Promise<boolean> {
+      return parts.handoffs.hasMessageLeft(message);
     },
 
     /** The rulings on the committed records from `seq` on. */

@@ -17,7 +17,7 @@ import { wallNow } from '../../util/clock.ts';
 import type { ApprovalNews } from '../commands/approvals.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import { verifySignature } from '../keys/identity.ts';
-import type { OwnDeparture } from '../services/departure-proof.ts';
+import type { SentRecord } from '../services/handoffs.ts';
 import type { RunningMailbox } from './running-mailbox.ts';
 import { type MailboxDeps, MailboxLifecycle } from './mailbox-lifecycle.ts';
 import { MailTopology } from './mail-topology.ts';
@@ -303,10 +303,10 @@ export class Mailbox implements StatusExtension {
   }
 
   /** See `MailMachine.hasLeft`. */
-  readonly hasLeft = (record: OwnDeparture, staying: readonly PeerKey[]): boolean => {
+  hasLeft(record: SentRecord, staying: readonly PeerKey[]): boolean {
     const machine = this.#mailboxLifecycle.mailStore?.machine;
     return machine?.hasLeft(record, staying, this.topology.mailGroup, wallNow()) === true;
-  };
+  }
 
   #deliveryStatus(): DeliveryStatus {
     const machine = this.#mailboxLifecycle.mailStore?.machine;

@@ -4,6 +4,7 @@ import {
   isLive,
   type MemberDevice,
   type MessageId,
+  type PeerKey,
   type Seq,
 } from '../../../shared/model.ts';
 import type { Ready } from '../../../shared/protocol/ready.ts';
@@ -16,6 +17,7 @@ import { DAY_MS } from '../../../shared/util/durations.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
+import type { Handoffs } from './handoffs.ts';
 
 /** The line that names a debt can't stay for ever, although a group's servers may be gone for good. */
 const DEBT_AGE_MS_MAX = 3 * DAY_MS;
@@ -40,8 +42,10 @@ interface Unsent {
   connectedMs: number;
 }
 
+type DebtsDeps = GroupParts & { readonly handoffs: Handoffs };
+
 export class Debts implements StatusExtension {
-  readonly #deps: GroupParts;
+  readonly #deps: DebtsDeps;
   /** Of the messages only the newest, since each author's records travel in order. */
   readonly #unsent = new Map<MessageId, Unsent>();
   #newestMessage: MessageId = '';
@@ -50,7 +54,7 @@ export class Debts implements StatusExtension {
   #isPolling = false;
   #reported: Debt | null = null;
 
-  constructor(deps: GroupParts) {
+  constructor(deps: DebtsDeps) {
     this.#deps = deps;
   }
 
@@ -97,10 +101,12 @@ export class Debts implements StatusExtension {
     this.#unsent.set(id, { debt: isMessage ? 'messages' : 'actions', seq: null, connectedMs: 0 });
   }
 
-  /** Another device has stored the log up to `seq`, and these pending records with all that the user wrote before them. */
-  onStored(seq: Seq, ids: readonly MessageId[]): void {
-    const newest = ids.reduce((a, b) => (a > b ? a : b), '');
-    this.#settle((id, unsent) => (unsent.seq ?? Infinity) <= seq || id <= newest);
+  /** Call after a device's storage receipt. With a record, the device has all that this one wrote before it. */
+  onStored(by: PeerKey): void {
+    let newest: MessageId = '';
+    for (const [id, { seq }] of this.#unsent)
+      if (id > newest && this.#deps.handoffs.isStoredBy(by, { id, seq })) newest = id;
+    this.#settle((id) => id <= newest);
   }
 
   onMail(mail: MailDebts): void {

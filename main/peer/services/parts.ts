@@ -8,6 +8,7 @@ import type { DepartureProof } from './departure-proof.ts';
 import type { Diagnostics } from './diagnostics.ts';
 import type { FeatureAnnouncer } from './feature-announcer.ts';
 import type { ForkAnnouncements } from './fork-announcements.ts';
+import type { Handoffs } from './handoffs.ts';
 import type { Healing } from './healing.ts';
 import type { HoleFiller } from './hole-filler.ts';
 import type { MemberConfirmation } from './member-confirmation.ts';
@@ -30,6 +31,7 @@ export interface ServiceParts extends GroupParts {
   readonly featureAnnouncer: FeatureAnnouncer;
   readonly files: FileSharing;
   readonly forkAnnouncements: ForkAnnouncements;
+  readonly handoffs: Handoffs;
   readonly healing: Healing;
   readonly holeFiller: HoleFiller;
   readonly memberConfirmation: MemberConfirmation;

@@ -1,5 +1,6 @@
 /** Ann's peer (id 1), whose log is final up to seq 5 and ends at 6. The hash at a seq is that number, repeated. */
 import { Timeouts } from '../../util/clock.ts';
+import { Handoffs } from './handoffs.ts';
 import { decodeStorageReceipt, encodeStorageReceipt } from './storage-receipt-frame.ts';
 import { StorageReceipts } from './storage-receipts.ts';
 import { beforeEach, expect, test, vi } from 'vitest';
@@ -29,7 +30,7 @@ function start({ peers = 1, isLeader = false } = {}) {
   const receipts = new StorageReceipts({
     runner,
     debts: { onStored: () => undefined },
-    departureProof: { onStored: () => undefined },
+    handoffs: new Handoffs({}),
     group: { personOf: (key) => key },
     guard: (action) => action(),
     history: { recentHashAt: hashAt, snapshot: () => ({ uncommitted }) },

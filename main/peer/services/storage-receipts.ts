@@ -17,7 +17,7 @@ import { monotonicNow } from '../../util/clock.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { SUBPROTOCOL } from '../network/connection/subprotocol.ts';
 import type { Debts } from './debts.ts';
-import type { DepartureProof } from './departure-proof.ts';
+import type { Handoffs } from './handoffs.ts';
 import { decodeStorageReceipt, encodeStorageReceipt } from './storage-receipt-frame.ts';
 
 /** The pause after a round of receipts. It grows with the connections, so a whole group's followers send at most 50 receipts a second. */
@@ -31,7 +31,7 @@ type StorageReceiptsDeps = Pick<
   'group' | 'guard' | 'history' | 'lifecycle' | 'metadata' | 'network' | 'runner'
 > & {
   readonly debts: Pick<Debts, 'onStored'>;
-  readonly departureProof: Pick<DepartureProof, 'onStored'>;
+  readonly handoffs: Pick<Handoffs, 'onStored' | 'storedTo'>;
 };
 
 interface Recipient {
@@ -55,7 +55,6 @@ export class StorageReceipts {
   readonly #due = new Set<Recipient>();
   /** The statements that reach beyond this peer's commit index. */
   readonly #ahead = new Map<PeerKey, StoredLog>();
-  readonly #confirmedTo = new Map<PeerKey, Seq>();
   readonly #buckets = new KeyedTokenBuckets<PeerKey>(RATE_LIMIT);
   /** A round waits for the disk, or its pause is running. */
   #isInRound = false;
@@ -146,9 +145,7 @@ export class StorageReceipts {
     if (receipt === null) return false;
     if (!this.#buckets.tryTake(from, 1, monotonicNow())) return true;
     const { hash, ids, seq } = receipt;
-    if (ids.length > 0) this.#deps.lifecycle.emit({ kind: 'stored-by', from, seq: 0, ids });
-    this.#deps.debts.onStored(0, ids);
-    this.#deps.departureProof.onStored(from, 0, ids);
+    if (ids.length > 0) this.#report(from, 0, ids);
     this.#compare(from, { seq, hash });
     return true;
   };
@@ -165,7 +162,7 @@ export class StorageReceipts {
   #compare(key: PeerKey, stored: StoredLog): void {
     const { guard, history, runner } = this.#deps;
     const { hash, seq } = stored;
-    if (seq <= (this.#confirmedTo.get(key) ?? 0)) return void this.#ahead.delete(key);
+    if (seq <= this.#deps.handoffs.storedTo(key)) return void this.#ahead.delete(key);
     const isFinal = seq <= runner.commitIndex;
     if (isFinal) this.#ahead.delete(key);
     else this.#ahead.set(key, stored);
@@ -181,10 +178,12 @@ export class StorageReceipts {
   /** A seq that is not final here may yet go to another message. */
   #confirm(from: PeerKey, storedTo: Seq): void {
     const seq = Math.min(storedTo, this.#deps.runner.commitIndex);
-    if (seq <= (this.#confirmedTo.get(from) ?? 0)) return;
-    this.#confirmedTo.set(from, seq);
-    this.#deps.debts.onStored(seq, []);
-    this.#deps.departureProof.onStored(from, seq, []);
-    this.#deps.lifecycle.emit({ kind: 'stored-by', from, seq, ids: [] });
+    if (seq > this.#deps.handoffs.storedTo(from)) this.#report(from, seq, []);
+  }
+
+  #report(from: PeerKey, seq: Seq, ids: readonly MessageId[]): void {
+    this.#deps.handoffs.onStored(from, seq, ids);
+    this.#deps.debts.onStored(from);
+    this.#deps.lifecycle.emit({ kind: 'stored-by', from, seq, ids });
   }
 }
