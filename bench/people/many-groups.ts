@@ -122,7 +122,7 @@ export async function makeManyGroups(root: string, population: Population): Prom
     );
   for (const store of stores) await store.close();
   const settingsStore = openSettingsStore(root, createLogger({ level: 'silent' }));
-  settingsStore.inOneWrite(() => groups.forEach((group) => settingsStore.saveGroup(group)));
+  settingsStore.store.batch(() => groups.forEach((group) => settingsStore.saveGroup(group)));
   await settingsStore.writer.close();
 }
 

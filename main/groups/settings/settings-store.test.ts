@@ -152,7 +152,7 @@ test('with 240 groups, a choice, a draft and a saved message each write one row'
     group,
     message: '01890a5d-ac96-774b-bcce-b302099a8057',
   }));
-  groups.inOneWrite(() => {
+  groups.store.batch(() => {
     for (let i = 0; i < 240; i++) groups.saveGroup(record(String(i), i));
     groups.saveBookmarks(bookmarks);
   });

@@ -232,11 +232,6 @@ export class SettingsStore {
     if (known !== null) this.saveGroup({ ...known, ...change });
   }
 
-  /** Writes the {@link updateGroupNow} calls of `work` together, before it returns. */
-  inOneWrite(work: () => void): void {
-    this.store.batch(work);
-  }
-
   /** The saved messages of all groups, in the order of saving. */
   bookmarks(): readonly Bookmark[] {
     return this.#tables.bookmarks();

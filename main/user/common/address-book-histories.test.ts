@@ -32,7 +32,7 @@ function world() {
   };
   const finder = () =>
     new ChatFinder({ manager: { list: () => [...joined].map(sessionOf) }, directStore: store });
-  const inbox = new DirectInbox(store, finder, () => {}, { synced });
+  const inbox = new DirectInbox(store, finder, () => {}, { settingsStore, synced });
   const present = () =>
     [...joined].flatMap((group) =>
       members.get(group).flatMap((one) => (one.departed ? [] : { group, member: one })),

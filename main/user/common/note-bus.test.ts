@@ -30,7 +30,7 @@ function groupWith(handle, cursor = { from: 1, fork: 'id' }) {
       heard.push(seq);
       return handle(seq);
     },
-    logger: SILENT,
+    store: { later: (_, work) => work(), logger: SILENT },
   });
   return {
     cursor,

@@ -3,7 +3,7 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import { personKeyOf, personOf } from '../../../shared/persons.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
-import type { Logger } from '../../util/logger.ts';
+import { PROGRESS_DELAY_MS, type UserStore } from '../../groups/store/user-store.ts';
 import { decodeNote, encodeNote } from './note-format.ts';
 import { type ActiveMembership, activeMembershipOf } from './active-membership.ts';
 import type * as v from 'valibot';
@@ -27,7 +27,7 @@ export interface NoteBusDeps<Content> {
   readonly channel: NoteChannel;
   readonly schema: v.GenericSchema<unknown, Content>;
   readonly cursorOf: (carrier: ActiveMembership) => NoteCursor;
-  /** Called once the stored notes are handled. Their effects must be durable no later than the cursor. */
+  /** Called once the stored notes are handled. The commit of the cursor takes their effects along. */
   readonly onRead: (
     carrier: ActiveMembership,
     cursor: { readonly from: Seq; readonly fork: string },
@@ -36,7 +36,8 @@ export interface NoteBusDeps<Content> {
   readonly handle: (carrier: ActiveMembership, note: ParsedNote<Content>) => 'done' | 'later';
   /** Called after each live note is delivered, but not for the notes that were already stored when the subscription began. */
   readonly onLiveNote?: () => void;
-  readonly logger: Logger;
+  /** The bus calls `handle` and `onRead` in {@link UserStore.later}: a crash only makes it deliver the notes again. */
+  readonly store: Pick<UserStore, 'later' | 'logger'>;
 }
 
 interface NoteSubscription {
@@ -76,7 +77,7 @@ export class NoteBus<Content> {
   }
 
   async #subscribe(carrier: ActiveMembership): Promise<void> {
-    const { channel, onLiveNote, onRead } = this.#deps;
+    const { channel, onLiveNote, onRead, store } = this.#deps;
     const { session, peer } = carrier;
     const subscription: NoteSubscription = { peer, deferred: new Map() };
     this.#subscriptions.set(session.ref, subscription);
@@ -85,7 +86,8 @@ export class NoteBus<Content> {
     await this.catchUp(carrier);
     if (peer.notes.isClosed || this.#subscriptions.get(session.ref) !== subscription) return;
     const deferredSeqs = [...subscription.deferred.values()].map(({ seq }) => seq ?? next);
-    onRead(carrier, { from: Math.min(next, ...deferredSeqs), fork });
+    const from = Math.min(next, ...deferredSeqs);
+    store.later(PROGRESS_DELAY_MS, () => onRead(carrier, { from, fork }));
     const handle = (note: Note): void => {
       this.#deliver(carrier, note);
       onLiveNote?.();
@@ -107,13 +109,14 @@ export class NoteBus<Content> {
 
   /** Decodes and handles a note. A note whose handler throws is logged and dropped, so that it can't block later notes. */
   #handle(carrier: ActiveMembership | null, note: Note): 'done' | 'later' {
-    const { channel, handle, logger, schema } = this.#deps;
+    const { channel, handle, schema, store } = this.#deps;
     const content = decodeNote(schema, note.content);
     if (content === null) return 'done';
+    if (carrier === null) return 'later';
     try {
-      return carrier === null ? 'later' : handle(carrier, { ...note, content });
+      return store.later(PROGRESS_DELAY_MS, () => handle(carrier, { ...note, content }));
     } catch (error) {
-      logger.warn('note-not-handled', { channel, why: String(error) });
+      store.logger.warn('note-not-handled', { channel, why: String(error) });
       return 'done';
     }
   }

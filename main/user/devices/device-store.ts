@@ -168,7 +168,7 @@ export class DeviceStore extends SplitTable<DeviceState, 'groups'> {
       this.#groups.set(ref, { ...this.group(ref), ...fields });
   }
 
-  /** Like {@link changeGroup}, for what has been read or sent. If a crash loses it, notes are read or sent again. */
+  /** Like {@link changeGroup}, for the marks of what has been sent. If a crash loses one, its note is sent again. */
   trackProgress(ref: GroupRef, fields: Partial<GroupSyncState>): void {
     this.store.later(PROGRESS_DELAY_MS, () => this.changeGroup(ref, fields));
   }

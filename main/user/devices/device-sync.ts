@@ -39,7 +39,7 @@ export class DeviceSync {
   readonly #readMarksDue = new Alarm(() => void this.sendReadMarks());
 
   constructor(deps: DeviceContext, retirer: DeviceRetirer) {
-    const { deviceStore, logger, settingsStore } = deps;
+    const { deviceStore, settingsStore } = deps;
     this.#deps = deps;
     this.#retirer = retirer;
     this.reconciler = new Reconciler({
@@ -55,10 +55,9 @@ export class DeviceSync {
         return { fork, from: notesFrom };
       },
       onRead: ({ session }, { fork, from }) =>
-        deviceStore.trackProgress(session.ref, { fork, notesFrom: from }),
-      handle: ({ session }, note) =>
-        settingsStore.store.batch(() => this.#onNote(session.ref, note)),
-      logger,
+        deviceStore.changeGroup(session.ref, { fork, notesFrom: from }),
+      handle: ({ session }, note) => this.#onNote(session.ref, note),
+      store: settingsStore.store,
     });
   }
 

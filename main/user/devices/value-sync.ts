@@ -68,7 +68,7 @@ export class ValueSync implements ValueExchange {
       if (scope !== PERSON && scope !== group?.origin) return false;
       return isTrusted || kindNamed(kind)?.needsTrustedGroup !== true;
     });
-    settingsStore.inOneWrite(() => {
+    settingsStore.store.batch(() => {
       this.#read(group === null ? [] : [group]);
       const before = group && { person: this.#personPart(), group: this.#groupPart(group) };
       const changed = synced.receive(believed);
@@ -109,7 +109,7 @@ export class ValueSync implements ValueExchange {
     // While one membership replaces another in the same group, the newer one has the user's choices.
     const byAge = groups.toSorted((a, b) => a.settings.joinedAt - b.settings.joinedAt);
     const newest = [...new Map(byAge.map((group) => [group.origin, group])).values()];
-    settingsStore.inOneWrite(() => {
+    settingsStore.store.batch(() => {
       readFromApp(this.#app);
       const fresh = newest.filter(({ syncState }) => syncState.isFresh === true);
       for (const group of fresh) {

@@ -4,13 +4,14 @@ import type { DeviceOrPersonKey } from '../../../shared/model.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { base64UrlOf } from '../../../shared/util/base64.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
+import { isNoteHandedOff } from '../common/note-bus.ts';
 import type { Contact } from '../common/through-carrier.ts';
 import { aliasesIn, type ChatFinder } from './chat-finder.ts';
 import { type DirectContext, sendNote } from './direct-context.ts';
 import { INVITATION_ALIASES_MAX } from './direct-note.ts';
 import { notifyInvited } from './direct-pushes.ts';
 import type { SentChatInvitation } from './direct-store.ts';
-import { isHandedOff, sendFirstTexts } from './first-texts.ts';
+import { sendFirstTexts } from './first-texts.ts';
 import { proveInvitation } from './invitation-proof.ts';
 
 /** Invites each of the addressee's devices once. Resends if the addressee starts a rival chat, a sign that the invitation was lost. */
@@ -58,7 +59,7 @@ export async function inviteAddressee(
   }
   notifyInvited(chat, carrier, sent);
   sent = store(await sendFirstTexts(chat, carrier, sent));
-  if (sent.unsent === undefined || !isHandedOff(carrier, sent)) return;
+  if (sent.unsent === undefined || !isNoteHandedOff(carrier, sent.firstTexts?.note)) return;
   chat.session.directChat.trackSentAhead([...sent.unsent]);
   store({ ...sent, unsent: undefined });
 }

@@ -82,7 +82,7 @@ export async function releaseChats(
   { manager, settingsStore }: ServiceDeps,
   finder: ChatFinder,
 ): Promise<void> {
-  settingsStore.inOneWrite(() => {
+  settingsStore.store.batch(() => {
     for (const { session } of finder.allChats)
       if (session.settings?.blocked === undefined) session.closing.setBlocked([]);
   });

@@ -1,7 +1,6 @@
 /** Receives the notes about direct chats, and follows the user's responses to invitations (ignored, closed, blocked), which are synced values. */
 import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { wallNow } from '../../util/clock.ts';
-import { PROGRESS_DELAY_MS } from '../../groups/store/user-store.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import { timestampAfter } from '../common/last-writer-wins.ts';
 import { type ParsedNote, NoteBus } from '../common/note-bus.ts';
@@ -28,24 +27,21 @@ export class DirectInbox {
     store: DirectStore,
     finder: () => ChatFinder,
     onChange: () => void,
-    { logger, settingsStore, synced }: ServiceDeps & { readonly synced: SyncedValues },
+    { settingsStore, synced }: ServiceDeps & { readonly synced: SyncedValues },
   ) {
     this.#synced = synced;
     synced.onReceived(onChange);
     this.#directStore = store;
     this.#finder = finder;
-    // Notes are read again until the cursor is stored, which commits their effects too.
-    const later = <Value>(work: () => Value): Value =>
-      settingsStore.store.later(PROGRESS_DELAY_MS, work);
     this.notes = new NoteBus({
       channel: 'direct',
       schema: directNote,
       cursorOf: ({ origin }) => store.inboxOf(origin),
       onRead: ({ origin }, cursor) =>
-        later(() => store.changeInbox(origin, { ...cursor, hasLostAnswers: undefined })),
-      handle: (carrier, note) => later(() => this.#onNote(carrier, note)),
+        store.changeInbox(origin, { ...cursor, hasLostAnswers: undefined }),
+      handle: (carrier, note) => this.#onNote(carrier, note),
       onLiveNote: onChange,
-      logger,
+      store: settingsStore.store,
     });
   }
 

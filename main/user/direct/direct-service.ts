@@ -382,7 +382,7 @@ export class DirectService {
     this.#deps.notifier.onInvitations('chat', open);
     for (const { chat, colour: partner, own } of view.chats)
       finder.sessionWithOrigin(chat)?.directChat.setColours({ own: own.colour, partner });
-    this.#deps.settingsStore.inOneWrite(() => labelPartners(this.#context, finder));
+    this.#deps.settingsStore.store.batch(() => labelPartners(this.#context, finder));
     if (!isDeepEqual(view, before)) this.#deps.manager.notifyChanged();
   }
 }

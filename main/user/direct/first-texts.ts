@@ -6,7 +6,7 @@
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { sha256 } from '../../peer/keys/identity.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
-import { isNoteHandedOff, writeNote } from '../common/note-bus.ts';
+import { writeNote } from '../common/note-bus.ts';
 import { encodeNote } from '../common/note-format.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { deviceKeysOf } from '../common/through-carrier.ts';
@@ -42,14 +42,6 @@ export async function sendFirstTexts(
   // For a file or a list the note carries only the caption, so it does not count as a copy of such a message.
   const unsent = first.filter(({ file, list }) => !file && !list).map(({ id }) => id);
   return { ...sent, firstTexts: { note: written, digest }, unsent };
-}
-
-/** Whether the note with the first texts is in the mailbox or with another member of the shared group. */
-export function isHandedOff(
-  carrier: ActiveMembership,
-  { firstTexts }: SentChatInvitation,
-): boolean {
-  return isNoteHandedOff(carrier, firstTexts?.note);
 }
 
 /** Deletes received first texts that will no longer be shown, because the sender's deletions can't reach these stored copies. */

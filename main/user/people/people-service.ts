@@ -10,7 +10,6 @@ import { ok, type Result } from '../../../shared/util/result.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { InvitationThrottle } from '../../groups/invitation-throttle.ts';
 import { notReady } from '../../groups/error-text.ts';
-import { PROGRESS_DELAY_MS } from '../../groups/store/user-store.ts';
 import {
   type ActiveMembership,
   afterRestarts,
@@ -87,17 +86,14 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       hasTaskTimeout: true,
       onBusyChanged: () => deps.manager.notifyChanged(),
     });
-    // Notes are read again until the cursor is stored, which commits their effects too.
-    const later = <Value>(work: () => Value): Value =>
-      deps.settingsStore.store.later(PROGRESS_DELAY_MS, work);
     this.#notes = new NoteBus({
       channel: 'people',
       schema: peopleNote,
       cursorOf: ({ origin }) => store.inboxOf(origin),
-      onRead: ({ origin }, cursor) => later(() => store.changeInbox(origin, cursor)),
-      handle: (carrier, note) => later(() => this.#onNote(carrier, note)),
+      onRead: ({ origin }, cursor) => store.changeInbox(origin, cursor),
+      handle: (carrier, note) => this.#onNote(carrier, note),
       onLiveNote: () => this.reconciler.reconcile(),
-      logger: deps.logger,
+      store: deps.settingsStore.store,
     });
     deps.synced.onReceived(() => this.reconciler.reconcile());
     for (const { invitations } of store.inboxes.values())

@@ -32,7 +32,7 @@ test('devices agree, in whatever order and however often they hear of each other
     for (const one of heard) synced.receive(one);
     return synced.rowsIn(PERSON);
   };
-  settingsStore.inOneWrite(() =>
+  settingsStore.store.batch(() =>
     fc.assert(
       fc.property(rows, rows, rows, (a, b, c) => {
         expect(after(c, a, b, a)).toEqual(after(a, b, c));
