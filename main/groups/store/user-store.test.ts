@@ -163,15 +163,11 @@ test('a document that has entered whole is split, without the fields of its vers
     value: { list: [], byName: { ada: { n: 1, old: 1 } }, old: 1 },
   });
   open().document();
-  expect(
-    rows
-      .read(root)
-      .rows.filter(([table]) => table === 'service')
-      .sort(),
-  ).toEqual([
-    ['service', '', '{"list":[],"byName":{}}'],
-    ['service', 'byName/ada', '{"n":1}'],
-  ]);
+  const stored = rows.read(root).rows.filter(([table]) => table === 'service');
+  expect(Object.fromEntries(stored.map(([, key, text]) => [key, text]))).toEqual({
+    '': '{"list":[],"byName":{}}',
+    'byName/ada': '{"n":1}',
+  });
 });
 
 test.each([

@@ -2,11 +2,14 @@
 import { t } from '../../../shared/i18n/texts.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { linkOf, startPeer, until, valueOf } from '../../peer/testing/peers.ts';
+import { decodeNote } from '../common/note-format.ts';
+import { peerIn } from '../direct/testing/chats.ts';
+import { deviceNote } from './device-note.ts';
 import { PAIRING_REF } from './device-service-deps.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
-import { damageRow } from '../../groups/settings/testing/stored.ts';
+import { damageRow, storedText } from '../../groups/settings/testing/stored.ts';
 import { existsSync, readdirSync } from 'node:fs';
-import { describe, expect, test } from 'vitest';
+import { describe, expect, test, vi } from 'vitest';
 
 describe('linking', () => {
   test('copied links bring all groups after one question, and a damaged one none', async () => {
@@ -129,4 +132,24 @@ describe('linking', () => {
       error: { message: t.devices.request.isInvitation },
     });
   });
+});
+
+test('no commit records the invite to a later group before its offer is written', async () => {
+  const laptop = await TestApp.open('Laptop');
+  await laptop.startGroup('Choir');
+  const desktop = await linkedApp('Desktop', laptop);
+  const storedInvites = () => {
+    laptop.store.flush();
+    const { groups } = JSON.parse(storedText(laptop.root, 'devices'));
+    return Object.keys(groups[laptop.group('Family').ref]?.issued ?? {});
+  };
+  const { notes } = peerIn(laptop, 'Choir');
+  const [write, beforeOffer] = [notes.write.bind(notes), []];
+  vi.spyOn(notes, 'write').mockImplementation((channel, content, recipients) => {
+    if (decodeNote(deviceNote, content)?.kind === 'groups') beforeOffer.push(storedInvites());
+    return write(channel, content, recipients);
+  });
+  await laptop.startGroup('Family');
+  await desktop.untilSettled('Choir', 'Family');
+  expect([beforeOffer, storedInvites().length]).toEqual([[[]], 1]);
 });

@@ -103,6 +103,19 @@ test('a label that another device has given first is taken from whoever has it h
   expect(see()).toEqual(['Ada', 'Tom (2)', 'Tom', 'Tom (3)']);
 });
 
+test('a label that was given in a transaction is free again after its rollback', () => {
+  const logger = createLogger({ level: 'silent' });
+  const settingsStore = openSettingsStore(temporaryFolder(), logger);
+  const labels = new Labels({ logger, settingsStore, onMerged() {}, onPartnerKnown() {} });
+  const see = (origin) => labels.partnerLabels([{ origin, name: 'Tom', contacts: [] }]);
+  const failing = () => {
+    see('a');
+    throw new Error('bug');
+  };
+  expect(() => settingsStore.store.transact(failing)).toThrow('bug');
+  expect([see('b'), see('a')]).toEqual([['Tom'], ['Tom (2)']]);
+});
+
 test('a group with typed ids has no labels', () => {
   expect(device()('lab', { key: 'a', id: 1, foundedAs: 1 })).toEqual([undefined]);
 });
