@@ -203,6 +203,12 @@ describe('a data folder', () => {
         message: expect.stringContaining(folder),
       });
       await again.event('ready');
+      // The lost entries may have revoked an invite.
+      if ((await again.status()).unconfirmed) {
+        await again.ask({ cmd: 'confirm-members' });
+        const readies = () => again.events.filter(({ event }) => event === 'ready');
+        await again.until('it is ready again', () => readies().length === 2);
+      }
       await again.say({ cmd: 'send', text: 'waits' });
       again.send({ cmd: 'go-on' });
       await again.until('it is final', () => again.texts().includes('waits'));

@@ -31,9 +31,8 @@ test('the device keeps its id and name, and becomes a computer', () => {
   const openAs = (kind: 'computer' | 'phone') =>
     new DeviceStore(deps, createLocalDevice({ kind, site: () => 'site' }, kind));
   const phone = openAs('phone');
-  phone.save();
-  const { id } = phone.data.self;
-  expect(openAs('computer').data.self).toEqual({
+  const { id } = phone.head.self;
+  expect(openAs('computer').head.self).toEqual({
     id,
     name: 'phone',
     kind: 'computer',

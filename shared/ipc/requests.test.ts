@@ -29,7 +29,9 @@ describe.each(REQUEST_NAMES)('%s', (name) => {
     for (const [field, schema] of Object.entries(fieldsOf(name))) {
       const { [field]: _left, ...others } = right;
       if (!v.is(schema, undefined)) expect(checkArgs(name, others)).toEqual(refused);
-      for (const strange of [{}, Number.NaN, 1.5, -1, 2 ** 53, endlessFor(name)]) {
+      // An empty object is a valid map.
+      const object = schema.wrapped?.type === 'record' ? { strange: {} } : {};
+      for (const strange of [object, Number.NaN, 1.5, -1, 2 ** 53, endlessFor(name)]) {
         expect(checkArgs(name, { ...right, [field]: strange })).toEqual(refused);
       }
     }

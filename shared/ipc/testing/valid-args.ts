@@ -34,7 +34,19 @@ function validFields(
     const bare = 'wrapped' in schema ? (schema.wrapped as v.GenericSchema) : schema;
     const inner = 'entries' in bare ? [validFields(bare.entries as never, preferred)] : [];
     const bytes = [new Uint8Array(9), new Uint8Array(PRF_BYTES)];
-    const simple = [true, 1, 'known', MESSAGE, KEY, TOPIC, SITE, ...bytes, [], null];
+    const simple = [
+      true,
+      1,
+      'known',
+      MESSAGE,
+      KEY,
+      TOPIC,
+      SITE,
+      ...bytes,
+      { [TOPIC]: 1 },
+      [],
+      null,
+    ];
     const values = [preferred[field], ...choices, ...literal, ...inner, ...simple];
     const fitting = values.filter((value) => value !== undefined && v.is(schema, value));
     assert(fitting.length > 0, `no value fits ${field}`);
