@@ -30,7 +30,7 @@ async function send(bytes: Uint8Array | string, options = {}) {
   const peer = {
     outbox: { rejectsCommands: false },
     files,
-    messages: { sendFile: (file: unknown) => steps.push(file) },
+    messages: { sendFile: (file: unknown) => ({ ok: true, value: steps.push(file) }) },
   };
   const said = { text: '', onWarning: () => steps.push('warned'), ...options };
   const outcome = await sendFileAt(peer as unknown as Peer, path, said);
@@ -107,4 +107,17 @@ test.runIf(has('Linux or macOS'))('rejects an oversized file before copying it',
     error: { reason: 'too-large', message: expect.stringContaining('4 GB') },
   });
   expect(take).not.toHaveBeenCalled();
+});
+
+test.each([
+  ['has no room', { hasRoom: async () => false }],
+  ['starts no import', { hasRoom: async () => true, startImport: async () => null }],
+  ['throws', { hasRoom: () => Promise.reject(new Error('closed')) }],
+])('a closing peer that %s answers that the file can be sent again', async (_, files) => {
+  const path = join(folder, 'report.txt');
+  writeFileSync(path, 'x');
+  const peer = { outbox: { rejectsCommands: true }, files };
+  expect(await sendFileAt(peer, path, { text: '' })).toMatchObject({
+    error: { code: 'NOT_READY' },
+  });
 });

@@ -37,14 +37,12 @@ export async function sendFileAt(
   path: string,
   options: FileMessageOptions,
 ): Promise<SendOutcome> {
-  try {
-    return await sendCopy(peer, path, options);
-  } catch (error) {
-    return badCommand(
-      'write-failed',
-      `this computer’s disk takes no copy of ${path}: ${String(error)}`,
-    );
-  }
+  const outcome = await sendCopy(peer, path, options).catch((error: unknown) =>
+    badCommand('write-failed', `this computer’s disk takes no copy of ${path}: ${String(error)}`),
+  );
+  // A peer that closes takes no file, which is no fault of the file or the disk. The caller may try again.
+  const isRefused = !outcome.ok && outcome.error.code === 'BAD_COMMAND';
+  return isRefused && peer.outbox.rejectsCommands ? err(CLOSED_BEFORE_STORED) : outcome;
 }
 
 /** Throws if the copy cannot be written to disk. */
