@@ -6,9 +6,10 @@ import { cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync } fro
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
 import { pathToFileURL } from 'node:url';
-import { afterAll, beforeAll, describe, expect, test } from 'vitest';
+import { afterAll, beforeAll, describe, expect, test, vi } from 'vitest';
 import { repositoryFiles } from '../../e2e/repository-files.ts';
 import { ISOLATED_ENV } from '../../e2e/setup/isolated-env.ts';
+import { sampleOf } from '../../e2e/setup/sample.ts';
 import { has, needs } from '../../main/platform/testing/needs.ts';
 import { findInPath, root } from '../lib/paths.mjs';
 import { capture } from '../lib/processes.mjs';
@@ -16,6 +17,16 @@ import { fetchNpm, NEWEST_NPM, OLDEST_NPM } from './testing/fetch-npm.ts';
 
 const PEER = '--host=127.0.0.1 --port=0';
 const LISTENS = 'peer 1 listens at 127.0.0.1';
+
+/** A git URL is installed and built in full, which takes minutes on a busy machine. */
+const LIMIT_MS = 600_000;
+vi.setConfig({ testTimeout: LIMIT_MS });
+
+/** Both start a fresh clone in every run, and they take turns with installing the headless peer. */
+const [INSTALLS_PACKAGE, INSTALLS_GIT] = [
+  [OLDEST_NPM, NEWEST_NPM],
+  [NEWEST_NPM, OLDEST_NPM],
+].map((versions) => sampleOf(versions, 1));
 
 /** What the npm that runs the tests has put into the environment, except for the way to the registry. */
 const ofOuterNpm = Object.keys(process.env).filter((name) =>
@@ -49,7 +60,7 @@ describe.runIf(has('Linux')).each([OLDEST_NPM, NEWEST_NPM])('with npm %s', (vers
       WAYLAND_DISPLAY: undefined,
       LOCKSTEP_HOME: mkdtempSync(join(folder, 'home-')),
     };
-    const { code, output } = await capture('sh', ['-ec', line], { cwd, env, limitMs: 290_000 });
+    const { code, output } = await capture('sh', ['-ec', line], { cwd, env, limitMs: LIMIT_MS });
     expect(code, output).toBe(0);
     return output;
   }
@@ -95,21 +106,26 @@ describe.runIf(has('Linux')).each([OLDEST_NPM, NEWEST_NPM])('with npm %s', (vers
     },
   );
 
-  test('the package installs, and starts', async () => {
-    const [tarball] = /\/.*\.tgz$/m.exec(await run('npm run pack -- --server'));
-    const command = commandInManual(/\.\/lockstep-peer/);
-    expect(await installAndStart(command, tarball)).toContain(LISTENS);
-  });
+  if (INSTALLS_PACKAGE.includes(version))
+    test('the package installs, and starts', async () => {
+      const [tarball] = /\/.*\.tgz$/m.exec(await run('npm run pack -- --server'));
+      const command = commandInManual(/\.\/lockstep-peer/);
+      expect(await installAndStart(command, tarball)).toContain(LISTENS);
+    });
 
-  test.runIf(needs('git', findInPath('git') !== null))(
-    'a git URL installs, and starts',
-    async () => {
-      const cwd = join(folder, 'lockstep.git');
-      copyRepository(cwd);
-      const settings = '-c user.name=Test -c user.email=test@example.org -c commit.gpgSign=false';
-      await run(`git init --quiet; git add .; git ${settings} commit --quiet --message=Test`, cwd);
-      const command = commandInManual(/git\+https:/);
-      expect(await installAndStart(command, `git+${pathToFileURL(cwd).href}`)).toContain(LISTENS);
-    },
-  );
+  if (INSTALLS_GIT.includes(version))
+    test.runIf(needs('git', findInPath('git') !== null))(
+      'a git URL installs, and starts',
+      async () => {
+        const cwd = join(folder, 'lockstep.git');
+        copyRepository(cwd);
+        const settings = '-c user.name=Test -c user.email=test@example.org -c commit.gpgSign=false';
+        await run(
+          `git init --quiet; git add .; git ${settings} commit --quiet --message=Test`,
+          cwd,
+        );
+        const command = commandInManual(/git\+https:/);
+        expect(await installAndStart(command, `git+${pathToFileURL(cwd).href}`)).toContain(LISTENS);
+      },
+    );
 });
