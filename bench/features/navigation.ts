@@ -52,12 +52,16 @@ function markButton([selector, text]: readonly [string, string]): string {
   return `${selector}[data-next="${text}"]`;
 }
 
-/** Brings the list to its end, and so marks all as read. */
+/** Brings the list to its end, and marks all topics as read. */
 async function readAll({ app }: Stage, newest: MessageId): Promise<void> {
   do {
     await app.conversation.press('End');
     await app.page.evaluate(untilQuiet, QUIET_MS);
   } while ((await app.page.locator(`${rowOf(newest)} .replies-button`).count()) === 0);
+  await app.page.evaluate(async () => {
+    const group = (await window.lockstep.getApp({})).selected ?? '';
+    await window.lockstep.markUnread({ group, isOn: false });
+  });
 }
 
 export const navigation: Run = async (stage, size) => {
