@@ -1,7 +1,8 @@
 /**
  * Measures a group under denial-of-service floods: `npx node e2e/processes/trials/floods.ts --seconds 60` (after `npm
  * run build`). Each flood hits a fresh group of three that writes continuously while a fourth peer joins. Prints a
- * table and exits with 1 if a bound is exceeded. `--only offers` selects one flood.
+ * table and exits with 1 if a bound is exceeded. `--only offers` selects one flood. A baseline without the flood runs first, because
+ * a process that starts beside the others slows them down more than any flood. The times mean something only on an idle machine.
  */
 import { spawn } from 'node:child_process';
 import { setPriority } from 'node:os';

@@ -1,7 +1,8 @@
 /**
  * Kills peers at random moments while they write, and checks that nothing accepted is lost:
  * `npx node e2e/processes/trials/kills.ts --kills 300` (after `npm run build`). Often all three are killed at once, so that no
- * survivor's memory can make up for a write that missed the disk.
+ * survivor's memory can make up for a write that missed the disk. It shows nothing about power cuts, because SIGKILL leaves the
+ * system's page cache intact. `--seed` repeats the draws, not the timing.
  */
 import { randomInt } from 'node:crypto';
 import { setTimeout as pause } from 'node:timers/promises';
