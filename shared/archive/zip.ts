@@ -1,6 +1,6 @@
 /**
  * Lists the texts in a ZIP file, and unpacks one at a time. The photos beside them are never read, so the file may have any
- * size. No entry is written anywhere, so its name can do no harm. Pure.
+ * size. No entry is written anywhere, so its name can do no harm. Pure, and so without zip.js, which needs the host's streams and timers.
  */
 import { viewOf } from '../files/bytes.ts';
 import { crc32 } from '../files/crc32.ts';

@@ -121,6 +121,7 @@ const peerEvents = [
   }),
   /** Every write up to this one is on disk. */
   v.object({ ...peerEventFields, kind: kind('stores'), upTo: number }),
+  /** The commit index advances to `seq`. */
   v.object({ ...peerEventFields, kind: kind('finds-final'), seq: number }),
   /** Messages enter the peer's pending set. */
   v.object({ ...peerEventFields, kind: kind('waits'), write: number, words: messageList }),
@@ -135,6 +136,7 @@ const peerEvents = [
 const programEvents = [
   /** It takes this peer for the leader from now on. */
   v.object({ ...peerEventFields, kind: kind('names'), leader: v.nullable(number) }),
+  /** It shows a text with its final number. */
   v.object({ ...peerEventFields, kind: kind('delivers'), seq: number, text }),
   /** One of its timers fires. */
   v.object({ ...peerEventFields, kind: kind('wakes'), timer: text }),
