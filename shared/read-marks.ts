@@ -1,6 +1,6 @@
 /**
  * Which messages a person has read. Every message has one *place*: its thread if it stays there, else its topic, else the group's own place.
- * A message is read if its seq is at most its place's mark or the *floor*, which holds for all places. Muting plays no part. Pure.
+ * A message is read if its seq is at most its place's mark or a *floor*, which holds for many places. Muting plays no part. Pure.
  */
 import type { MessageId, Seq, TopicId } from './model.ts';
 
@@ -13,7 +13,7 @@ export type PlaceMarks = Readonly<Record<PlaceKey, Seq>>;
 export interface ReadMarks {
   /** The mark of the group's own place. */
   readonly readTo: Seq;
-  /** The marks of topics and threads, and the floor under the key {@link FLOOR}. */
+  /** The marks of topics and threads, and the floors under the keys {@link FLOOR} and {@link TOPICS_FLOOR}. */
   readonly readIn?: PlaceMarks | undefined;
 }
 
@@ -28,7 +28,11 @@ export const NO_TOPIC: PlaceKey = 'none';
 
 export const THREAD_PREFIX = 'ffff';
 
+/** Holds for all places. */
 export const FLOOR = THREAD_PREFIX.padEnd(16, 'f');
+
+/** Holds for all places but threads, most of which the user never opens. */
+export const TOPICS_FLOOR = `${THREAD_PREFIX.padEnd(15, 'f')}e`;
 
 /** Only the marks of 72161344e have this key. Answers up to its seq are not counted, though the user may never have seen them. */
 export const UNCOUNTED_ANSWERS = THREAD_PREFIX.padEnd(16, '0');
@@ -42,9 +46,14 @@ export function placeKeyOf({ staysInThread, threadRoot = '', topic }: Placed): P
   return staysInThread ? threadPlace(threadRoot) : (topic ?? NO_TOPIC);
 }
 
-/** The seq up to which a place is read. For {@link FLOOR} it is the floor. */
+/** The seq up to which a place is read. A floor's key gives that floor. */
 export function markOf({ readIn = {}, readTo = 0 }: Partial<ReadMarks>, place: PlaceKey): Seq {
-  return Math.max(readIn[FLOOR] ?? 0, place === NO_TOPIC ? readTo : (readIn[place] ?? 0));
+  return Math.max(floorUnder(readIn, place), place === NO_TOPIC ? readTo : (readIn[place] ?? 0));
+}
+
+function floorUnder(readIn: PlaceMarks, place: PlaceKey): Seq {
+  const ofTopics = place.startsWith(THREAD_PREFIX) ? 0 : readIn[TOPICS_FLOOR];
+  return Math.max(readIn[FLOOR] ?? 0, ofTopics ?? 0);
 }
 
 /** A place's mark covers a moved message only if it covers the move, so a move never marks a message as read. */
@@ -53,7 +62,8 @@ export function isRead(
   message: Placed & { readonly seq: Seq; readonly movedAt?: Seq | undefined },
 ): boolean {
   const { seq, movedAt = seq } = message;
-  return seq <= markOf(marks, FLOOR) || movedAt <= markOf(marks, placeKeyOf(message));
+  const place = placeKeyOf(message);
+  return seq <= floorUnder(marks.readIn ?? {}, place) || movedAt <= markOf(marks, place);
 }
 
 export function marksIn({ [NO_TOPIC]: readTo = 0, ...readIn }: PlaceMarks): ReadMarks {
@@ -72,13 +82,13 @@ export function highest<Mark extends Seq | MessageId>(
   return { ...known, ...Object.fromEntries(Object.entries(others).filter(isHigher)) };
 }
 
-/** Merges by maximum, and drops the marks that the floor covers. */
+/** Merges by maximum, and drops the marks that a floor covers. */
 export function mergedMarks(one: ReadMarks, other: ReadMarks): ReadMarks {
-  const { [FLOOR]: floor = 0, ...places } = highest(one.readIn ?? {}, other.readIn);
-  const above = Object.entries(places).filter(([, seq]) => seq > floor);
+  const all = highest(one.readIn ?? {}, other.readIn);
+  const above = Object.entries(all).filter(([place, seq]) => seq > floorUnder(all, place));
   return {
-    readTo: Math.max(one.readTo, other.readTo, floor),
-    readIn: { ...Object.fromEntries(above), [FLOOR]: floor },
+    readTo: Math.max(one.readTo, other.readTo, floorUnder(all, NO_TOPIC)),
+    readIn: { ...Object.fromEntries(above), [FLOOR]: all[FLOOR] ?? 0 },
   };
 }
 
@@ -93,10 +103,12 @@ export function marksCappedAt({ readIn, readTo }: ReadMarks, max: Seq): ReadMark
   return { readTo: Math.min(readTo, max), readIn: readIn && Object.fromEntries(capped) };
 }
 
-/** The floor and the `limit` highest marks. */
+/** {@link FLOOR} and `limit` more marks: {@link TOPICS_FLOOR}, and the highest others. */
 export function newestMarks(marks: ReadMarks, limit: number): ReadMarks {
   const { [FLOOR]: floor = 0, ...places } = marks.readIn ?? {};
-  const newest = Object.entries(places).toSorted((a, b) => b[1] - a[1]);
+  const rankOf = ([place, seq]: [PlaceKey, Seq]): number =>
+    place === TOPICS_FLOOR ? Infinity : seq;
+  const newest = Object.entries(places).toSorted((a, b) => rankOf(b) - rankOf(a));
   const readIn = { ...Object.fromEntries(newest.slice(0, limit)), [FLOOR]: floor };
   return { readTo: marks.readTo, readIn };
 }
@@ -109,5 +121,7 @@ export function upgradedMarks(
   const { readIn, readTo } = marks;
   if (readIn?.[FLOOR] !== undefined) return { readTo, readIn };
   const inTopics = Object.fromEntries(topics.map(({ id }) => [id, readTo]));
-  return { readTo, readIn: { ...inTopics, ...readIn, [FLOOR]: 0 } };
+  const marked = Object.entries(readIn ?? {}).filter(([place]) => !place.startsWith(THREAD_PREFIX));
+  const lowest = Math.min(readTo, ...marked.map(([, seq]) => seq));
+  return { readTo, readIn: { ...inTopics, ...readIn, [TOPICS_FLOOR]: lowest, [FLOOR]: 0 } };
 }

@@ -7,6 +7,9 @@ import { chance, press, rowOf, type Run, shown, type Stage, times, words } from 
 /** A step is over when the document has not changed for this long, since the list fills its margins after a rest. */
 const QUIET_MS = 500;
 
+/** How often the user goes back to each place. */
+const RETURNS = 3;
+
 const TYPED = 'See you at **nine**, @Ben :) https://example.org';
 
 function chatText(n: number): string {
@@ -104,7 +107,33 @@ export const navigation: Run = async (stage, size) => {
   if (hasDialog) await tap('all topics', '.topics-all', topics);
   await tap('switch the topic', await buttonOf(topics, 'Plans'), rowOf(root));
   await tap('open a thread', `${rowOf(root)} .replies-button`, `.thread ${rowOf(lastReply)}`);
-  await step('close it', () => press(stage, '.thread-head > .icon-button'));
+  const closeThread = (): Promise<void> => press(stage, '.thread-head > .icon-button');
+  await step('close it', closeThread);
+  const back = async (place: string, button: string, result: string): Promise<void> => {
+    await page.evaluate(untilQuiet, QUIET_MS);
+    await stage.timeUntilShown(`back to the ${place}`, button, result);
+    await page.evaluate(untilQuiet, QUIET_MS);
+  };
+  const goToTopic = async (topic: string): Promise<string> => {
+    if (hasDialog) await press(stage, '.topics-all');
+    await shown(stage, topics);
+    return buttonOf(topics, topic);
+  };
+  const goToGroup = async (group: string): Promise<string> => {
+    if ((await page.locator('.groups').count()) === 0) await press(stage, '.header > .back-button');
+    await shown(stage, '.group');
+    return buttonOf('.group-name', group);
+  };
+  for (let round = 0; round < RETURNS; round++) {
+    await back('thread', `${rowOf(root)} .replies-button`, `.thread ${rowOf(lastReply)}`);
+    await closeThread();
+    await press(stage, await goToTopic('Subject 0'));
+    await page.evaluate(untilQuiet, QUIET_MS);
+    await back('topic', await goToTopic('Plans'), rowOf(root));
+    await press(stage, await goToGroup('Lab'));
+    await page.evaluate(untilQuiet, QUIET_MS);
+    await back('group', await goToGroup(name), rowOf(root));
+  }
   await page.locator('.composer-field').focus();
   await step('type', () => page.keyboard.type(TYPED));
   await page.locator('.composer-field').fill('');

@@ -1,6 +1,6 @@
 /**
  * `npx node bench/features/run.ts`: what tables, formulas, threads and the like cost the renderer's main thread, at a small and a large size,
- * in the app and in a phone's page that is throttled four times. The times are CPU times from a trace.
+ * in the app and in a phone's page that is throttled four times. The tasks' times are CPU times from a trace.
  *
  * Options: --only app or page, --match TEXT takes the features with this in their name, --checkout ../other measures another built checkout.
  */
@@ -65,6 +65,16 @@ async function tasksDuring(
     .map(({ tdur = 0 }) => tdur / 1_000);
 }
 
+/** Runs in the renderer. It ends in the task after the first frame that has the result. */
+async function msUntilShown([button = '', result = '']: readonly string[]): Promise<number> {
+  const begin = performance.now();
+  document.querySelector<HTMLElement>(button)?.click();
+  do await new Promise(requestAnimationFrame);
+  while (document.querySelector(result) === null);
+  await new Promise((done) => setTimeout(done));
+  return performance.now() - begin;
+}
+
 async function openApp(link: string): Promise<AppDriver> {
   const app = await launcher.open({ checkout });
   await joinAsAda(app, link);
@@ -111,7 +121,7 @@ async function measure(host: 'app' | 'page'): Promise<void> {
       await app.untilOpen();
       return peer;
     };
-    printRow(`${host}, ms`, ['longest task', 'all tasks']);
+    printRow(`${host}, ms`, ['longest task', 'all tasks', 'until shown']);
     for (const { name, run, sizes } of FEATURES.filter((one) => one.name.includes(match))) {
       for (const size of sizes) {
         const time = async (step: string, work: () => Promise<unknown>): Promise<void> => {
@@ -124,7 +134,13 @@ async function measure(host: 'app' | 'page'): Promise<void> {
             figures.map((ms) => ms.toFixed(0)),
           );
         };
-        await run({ app, ben, folder: data, joinGroup, time }, size);
+        const timeUntilShown = async (step: string, ...selectors: string[]): Promise<void> => {
+          await throttle(host === 'page' ? 4 : 1);
+          const ms = await app.page.evaluate(msUntilShown, selectors);
+          await throttle(1);
+          printRow(`${size} ${name}: ${step}`, ['', '', ms.toFixed(0)]);
+        };
+        await run({ app, ben, folder: data, joinGroup, time, timeUntilShown }, size);
       }
     }
     await app.kill();

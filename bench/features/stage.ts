@@ -14,6 +14,8 @@ export interface Stage {
   readonly joinGroup: (groupName: string) => Promise<Peer>;
   /** Measures a step, and prints its row. */
   readonly time: (step: string, work: () => Promise<unknown>) => Promise<void>;
+  /** Measures the time from a click until the frame that shows `result`, and prints its row. */
+  readonly timeUntilShown: (step: string, button: string, result: string) => Promise<void>;
 }
 
 export type Run = (stage: Stage, size: number) => Promise<void>;

@@ -33,8 +33,8 @@ async function placesOf(text: string) {
     const { conversation, pending } = await lockstep.getSnapshot({ group: ref });
     const answers = [];
     for (const { id: message } of conversation.rows.filter(({ replyCount }) => replyCount)) {
-      const thread = await lockstep.getThread({ group: ref, message, limit: 500 });
-      answers.push(...thread.rows.filter(({ staysInThread }) => staysInThread));
+      const thread = await lockstep.loadRows({ group: ref, thread: message, from: 1, limit: 500 });
+      answers.push(...thread.filter(({ staysInThread }) => staysInThread));
     }
     const all = [
       ...conversation.rows,

@@ -33,9 +33,7 @@ describe.each(releasesSince('72161344e'))('of %s', (release) => {
     const rows = (topic?: string) => ada.request('loadRows', { group, from: 1, limit: 500, topic });
     const textsIn = (all) => all.flatMap(({ text }) => text ?? []);
     const thread = (message: string) =>
-      ada
-        .request('getThread', { group, message, from: 2, limit: 9 })
-        .then(({ rows: answers }) => textsIn(answers));
+      ada.request('loadRows', { group, thread: message, from: 2, limit: 9 }).then(textsIn);
     expect(textsIn(await rows(topics.boats))).toEqual([
       'Who paints?',
       'The colour',

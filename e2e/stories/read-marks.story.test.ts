@@ -21,7 +21,7 @@ interface Message {
   movedAt?: number;
   isDeleted?: boolean;
   isRead?: boolean;
-  /** Nothing older was unread at some time, so a move leaves it read. */
+  /** At some time nothing older was unread outside threads, so a move leaves it read. */
   isSettled?: boolean;
 }
 
@@ -157,7 +157,7 @@ test.each([2, 3])(
       const act = oneOf(acts);
       await act(oneOf(devices).group('Club').readTracker.state);
       await advance(1_200);
-      const oldest = messages.find(isUnread)?.seq ?? Infinity;
+      const oldest = roots().find(isUnread)?.seq ?? Infinity;
       for (const message of messages) message.isSettled ||= message.seq < oldest;
       const expected = expectedOf(messages, muted);
       for (const device of devices)

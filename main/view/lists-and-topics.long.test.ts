@@ -486,7 +486,7 @@ test('an answer stays in its thread, moves with its root, and leaves nothing whe
     { replyCount: 3, repliers: [ann.key, cleo.key, ben.key] },
   ]);
   const later = viewOf([...log, ann.moves(root.id, FOOD), ben.deletes(first)]);
-  expect(textsOf(later.thread({ message: root.id, limit: 9 }).rows)).toEqual([
+  expect(textsOf(later.rowsIn({ thread: root.id }, 1, 9))).toEqual([
     '1 root',
     '2 lake 1',
     '3 shared',
@@ -551,6 +551,7 @@ test('whatever answers name, each is seen, and a live view and its feed equal a 
       const live = ViewDatabase.inMemory(GROUP, EMPTY_FOLD_STATE);
       const [all, ...feeds] = [undefined, ...filters].map((filter) => new RowFeed(filter));
       const shown: Row[][] = filters.map(() => []);
+      const threads = log.map(({ id }) => ({ feed: new RowFeed({ thread: id }), rows: [] }));
       for (const entry of story([1], ...log)) {
         const changed = live.applyEntries([entry], SEEN, RULINGS) as number[];
         const step = {
@@ -566,7 +567,13 @@ test('whatever answers name, each is seen, and a live view and its feed equal a 
           if (isShifted) shown[i] = [];
           for (const row of rows) shown[i][row.rowIndex - 1] = row;
         });
+        for (const thread of threads) {
+          const { isShifted, rows } = thread.feed.changeOf(step);
+          if (isShifted) thread.rows = [];
+          for (const row of rows) thread.rows[row.rowIndex - 1] = row;
+        }
       }
+      for (const { feed, rows } of threads) expect(rows).toEqual(live.rowsIn(feed.filter, 1, 99));
       const afresh = viewOf(erased(log));
       const rows = live.rows(1, 99);
       // Only a live view knows of a move that was deleted, or that changed nothing.
@@ -579,9 +586,7 @@ test('whatever answers name, each is seen, and a live view and its feed equal a 
         expect([shown[i], placed(afresh.rowsIn(filter, 1, 99))]).toEqual([wanted, placed(wanted)]);
       });
       const seen = afresh.rowsIn(EVERYTHING, 1, 99).flatMap((row) => {
-        const answers = afresh
-          .thread({ message: row.id, limit: 99 })
-          .rows.filter(({ id }) => id !== row.id);
+        const answers = afresh.rowsIn({ thread: row.id }, 1, 99).filter(({ id }) => id !== row.id);
         expect(answers).toHaveLength(row.replyCount ?? 0);
         return [row, ...answers].map(({ id }) => id);
       });

@@ -11,6 +11,7 @@ import {
   type PlaceKey,
   placeKeyOf,
   threadPlace,
+  TOPICS_FLOOR,
   UNCOUNTED_ANSWERS,
 } from '../../shared/read-marks.ts';
 import type { Unread } from '../../shared/view/query-results.ts';
@@ -76,6 +77,7 @@ export class NewsQueries {
     const oldestIn = (place: PlaceKey): Seq => unread.get(place)?.oldest ?? Infinity;
     const raised: Record<PlaceKey, Seq> = {
       [FLOOR]: Math.min(seen, oldestOf(unread) - 1, oldestAnswer - 1),
+      [TOPICS_FLOOR]: Math.min(seen, oldestOf(unread) - 1),
       [NO_TOPIC]: Math.min(seen, oldestIn(NO_TOPIC) - 1),
     };
     for (const row of readEarly) {

@@ -1,7 +1,7 @@
 /** Caches what is unread in each topic. An entry is dropped when a row of its topic changes, or when the query does in a way that may affect it. */
 import type { SqlDatabase } from '#platform/sql';
 import type { Seq, TopicId } from '../../shared/model.ts';
-import { FLOOR, NO_TOPIC, type PlaceKey } from '../../shared/read-marks.ts';
+import { NO_TOPIC, type PlaceKey, TOPICS_FLOOR } from '../../shared/read-marks.ts';
 import { type RowIndex, TOPIC_UNREAD_MAX } from '../../shared/view/row.ts';
 import { isDeepEqual } from '../util/deep-equal.ts';
 import type { TopicsTable } from './topics-table.ts';
@@ -57,7 +57,7 @@ export class PlaceUnreadCounts {
     this.#query = query;
     if (
       before === null ||
-      readToIn(query, FLOOR) < readToIn(before, FLOOR) ||
+      readToIn(query, TOPICS_FLOOR) < readToIn(before, TOPICS_FLOOR) ||
       !isDeepEqual(restOf(before), restOf(query))
     )
       return this.#counted.clear();

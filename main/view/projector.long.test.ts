@@ -813,7 +813,7 @@ test('an entry that becomes final while a stored view is checked against the log
   await vi.waitFor(() => expect(changes.at(-1)?.seq).toBe(3));
 });
 
-test('a thread has all direct and indirect replies in log order, the newest page first', async () => {
+test('a thread has all direct and indirect replies in log order', async () => {
   // Message 1 and message 6 reply to each other.
   const log = story(
     [1],
@@ -825,19 +825,16 @@ test('a thread has all direct and indirect replies in log order, the newest page
     answers(6, 1, 1, 'c'),
   );
   const reader = await readAll(newFolder(), log);
-  const page = (start = {}) =>
-    reader.follower.answer({ kind: 'thread', message: idOf(1), limit: 2, ...start });
+  const filter = { thread: idOf(1) };
+  const page = (from: number) => reader.follower.answer({ kind: 'rows', filter, from, limit: 2 });
   const end = [
     { text: 'b', seq: 5, rowIndex: 3 },
     { text: 'c', rowIndex: 4 },
   ];
-  expect(page()).toMatchObject({ rowCount: 4, rows: end });
-  expect(page({ seq: 5 }).rows).toMatchObject(end);
-  expect(page({ from: 1 }).rows).toMatchObject([
-    { text: 'root' },
-    { text: 'a', threadRoot: idOf(1) },
-  ]);
-  expect(page({ from: 2 }).rows).toMatchObject([{ text: 'a' }, { text: 'b' }]);
+  expect(reader.follower.answer({ kind: 'rowIndex', filter, seq: 5 })).toBe(3);
+  expect(page(3)).toMatchObject(end);
+  expect(page(1)).toMatchObject([{ text: 'root' }, { text: 'a', threadRoot: idOf(1) }]);
+  expect(page(2)).toMatchObject([{ text: 'a' }, { text: 'b' }]);
   reader.follower.close();
 });
 

@@ -12,7 +12,12 @@ import { patchBetween } from '../../shared/util/patch.ts';
 import type { Deletion } from '../../shared/view/changes.ts';
 import { foldStateAfter } from '../../shared/view/fold.ts';
 import type { ListNotice, Unread } from '../../shared/view/query-results.ts';
-import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
+import {
+  type RowIndex,
+  type ThreadFilter,
+  type TopicFilter,
+  UNREAD_MAX,
+} from '../../shared/view/row.ts';
 import { Alarm, wallNow } from '../util/clock.ts';
 import { isDeepEqual } from '../util/deep-equal.ts';
 import { unpackEntries } from '../peer/storage/write-codec.ts';
@@ -89,9 +94,10 @@ export class Projector {
   #shown: ViewDatabase | null = null;
   /** See {@link LogChunk.unreadAfterSeq}. */
   #unreadAfterSeq: Seq = 0;
-  readonly #allRows = new RowFeed();
+  readonly #allRows = new RowFeed(undefined);
   /** The rows that the window shows. */
-  #shownRows = new RowFeed({ muted: [] });
+  #shownRows = new RowFeed<TopicFilter>({ muted: [] });
+  #threadRows: RowFeed<ThreadFilter> | null = null;
   #muted: readonly TopicId[] = [];
   /** The counts that the answers to `unread-in` add up to. */
   #answeredUnreadIn: Readonly<Record<TopicId, number>> = {};
@@ -290,7 +296,7 @@ export class Projector {
     };
     const all = this.#allRows.changeOf(step);
     const muted = this.#muted;
-    const { filter = { muted } } = this.#shownRows;
+    const thread = this.#threadRows;
     this.#deps.onUpdate({
       ...all,
       seq,
@@ -299,7 +305,8 @@ export class Projector {
       newest: view.newest({ muted }),
       newestArchive: view.archives.newest,
       listNotices,
-      shown: { ...this.#shownRows.changeOf(step, all), filter },
+      shown: { ...this.#shownRows.changeOf(step, all), filter: this.#shownRows.filter },
+      ...(thread && { thread: { ...thread.changeOf(step), ...thread.filter } }),
     });
   }
 
@@ -334,17 +341,22 @@ export class Projector {
         return view.newestByAuthor(query.upTo);
       case 'show': {
         const filter = query.topic ?? { muted: query.muted };
-        if (!isDeepEqual(filter, this.#shownRows.filter)) this.#shownRows = new RowFeed(filter);
+        if (!isDeepEqual(filter, this.#shownRows.filter))
+          this.#shownRows = new RowFeed<TopicFilter>(filter);
         this.#muted = query.muted;
         this.#emit(this.#shown ?? view, []);
+        return null;
+      }
+      case 'show-thread': {
+        const { thread } = query;
+        this.#threadRows = thread === null ? null : new RowFeed({ thread });
+        if (thread !== null) this.#emit(this.#shown ?? view, []);
         return null;
       }
       case 'lists':
         return view.openLists(query.limit);
       case 'find':
         return view.find(query.ids);
-      case 'thread':
-        return view.thread(query);
       case 'details':
         return view.details(query.id);
       case 'search': {
@@ -442,9 +454,9 @@ export const EMPTY_ANSWERS: ViewAnswers = {
   'unread-in': {},
   'newest-by-author': {},
   show: null,
+  'show-thread': null,
   lists: [],
   find: [],
-  thread: { rowCount: 0, rows: [] },
   details: null,
   search: { hits: [], isComplete: false },
 };

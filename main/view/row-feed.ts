@@ -3,7 +3,12 @@
  * the renderer treats it like a conversation.
  */
 import type { PersonKey, Seq } from '../../shared/model.ts';
-import { passesFilter, type RowFilter, type RowIndex } from '../../shared/view/row.ts';
+import {
+  isThreadFilter,
+  passesFilter,
+  type RowFilter,
+  type RowIndex,
+} from '../../shared/view/row.ts';
 import type { ViewDatabase } from './view-database.ts';
 import type { RowChanges } from './view-messages.ts';
 
@@ -23,25 +28,25 @@ interface FeedStep {
 
 interface Emitted {
   readonly view: ViewDatabase;
-  readonly shifts: number;
+  readonly shifts: number | string;
   /** Rows up to this position were emitted, or skipped as too old. */
   readonly upTo: RowIndex;
   /** Messages up to this index in the whole conversation were emitted or counted as skipped. */
   readonly countedUpTo: RowIndex;
 }
 
-export class RowFeed {
-  readonly filter: RowFilter | undefined;
+export class RowFeed<Filter extends RowFilter | undefined> {
+  readonly filter: Filter;
   #emitted: Emitted | null = null;
 
-  constructor(filter?: RowFilter) {
+  constructor(filter: Filter) {
     this.filter = filter;
   }
 
   /** `ofAll` is the same step's change of all rows. While the filter leaves out none of them, no row is read twice. */
   changeOf(step: FeedStep, ofAll?: RowChanges): RowChanges {
     const { changed, isBehind, view } = step;
-    const { filter } = this;
+    const filter: RowFilter | undefined = this.filter;
     const before = this.#emitted?.view === view ? this.#emitted : null;
     const rowCount = filter === undefined ? view.rowCount : view.countIn(filter);
     const shifts = filter === undefined ? 0 : view.shiftsIn(filter);
@@ -68,11 +73,13 @@ export class RowFeed {
     };
   }
 
-  /** The new messages by others before the first emitted row, which has the seq `until`. */
+  /** The new messages by others before the first emitted row, which has the seq `until`. A thread has no unread divider, and needs none. */
   #skipped(step: FeedStep, { countedUpTo }: Emitted, until?: Seq): RowChanges['skipped'] {
     const { selfPerson, unreadAfterSeq, view } = step;
+    const filter: RowFilter | undefined = this.filter;
+    if (isThreadFilter(filter)) return null;
     const after = Math.max(countedUpTo, view.rowIndexOf(unreadAfterSeq + 1) - 1);
     const before = until === undefined ? view.rowCount + 1 : view.rowIndexOf(until);
-    return view.messagesBetween({ after, before }, selfPerson, this.filter);
+    return view.messagesBetween({ after, before }, selfPerson, filter);
   }
 }

@@ -238,12 +238,12 @@ export class RowWriter {
     this.#tables.proofs.remove(rowIndex);
     this.#tables.mentions.remove(rowIndex);
     const wasThreadOnly = this.#tables.threads.isThreadOnly(rowIndex);
+    this.#rethreaded = this.#tables.threads.cutChainAt(id, rowIndex);
     this.#sql.erase.run(ERASED_ROW, rowIndex);
     // A tombstone names no topic, and a rebuilt view must have the same rows.
     this.#tables.topics.remove(id, author);
     if (wasThreadOnly) this.#tables.topics.moveIntoThread(rowIndex);
     else this.#tables.topics.applyLastMove(rowIndex);
-    this.#rethreaded = this.#tables.threads.cutChainAt(id, rowIndex);
     return rowIndex;
   }
 

@@ -5,10 +5,10 @@
  * A tombstone keeps only its type, so every rule here gives the same rows whether a message is erased before or after it is folded.
  */
 import type { SqlDatabase } from '#platform/sql';
-import type { MessageId, PersonKey } from '../../shared/model.ts';
+import type { MessageId, PersonKey, TopicId } from '../../shared/model.ts';
 import { readKey } from '../../shared/protocol/wire/key.ts';
 import { THREAD_FILE, THREAD_TEXT } from '../../shared/record/record-types.ts';
-import { REPLIERS_MAX, type Row, type RowIndex } from '../../shared/view/row.ts';
+import { REPLIERS_MAX, type Row, type RowIndex, type ThreadFilter } from '../../shared/view/row.ts';
 import {
   AUTHOR,
   ERASED_ROW,
@@ -47,6 +47,8 @@ type ChainColumns = [rowIndex: RowIndex, replyTo: Uint8Array | null, root: Uint8
 
 export class ThreadsIndex {
   readonly #sql: ReturnType<typeof prepare>;
+  /** Per root, how often an erasure has added or removed an answer. */
+  readonly #shifts = new Map<MessageId, number>();
 
   constructor(db: SqlDatabase) {
     this.#sql = prepare(db);
@@ -91,14 +93,17 @@ export class ThreadsIndex {
 
   /**
    * Makes an erased message the root of the chained replies below it, since its tombstone names no parent. Returns the rows that this changes:
-   * those replies, and their former roots.
+   * those replies, and their former roots. Call it before the row loses its thread.
    */
   cutChainAt(message: Uint8Array, rowIndex: RowIndex): readonly RowIndex[] {
+    const [, , formerRoot] = this.#sql.chain.get(message) as ChainColumns;
     const below = this.#sql.chainBelow.all(message, rowIndex, message) as [
       RowIndex,
       RowIndex | null,
     ][];
     for (const [reply] of below) this.#sql.setRoot.run(message, reply);
+    for (const root of formerRoot === null ? [] : [idOf(formerRoot), idOf(message)])
+      this.#shifts.set(root, (this.#shifts.get(root) ?? 0) + 1);
     return below.flat().filter((changed) => changed !== null);
   }
 
@@ -115,13 +120,30 @@ export class ThreadsIndex {
     return (this.#sql.root.get(message) as RowIndex | undefined) ?? null;
   }
 
-  /** The number of a thread's answers above a row index. */
-  countBefore(root: Uint8Array, before: RowIndex): number {
-    return this.#sql.countBefore.get(root, before) as number;
+  /** A value that changes whenever all of a thread's rows may have. Its first message may come after its answers, and gives them its topic. */
+  shiftsIn({ thread }: ThreadFilter): string {
+    return `${this.#shifts.get(thread)} ${this.#sql.topic.get(idBytes(thread)) as TopicId | null}`;
   }
 
-  answersTo(root: Uint8Array, skipped: number, limit: number): readonly RowIndex[] {
-    return this.#sql.answers.all(root, limit, skipped) as RowIndex[];
+  /** The number of a thread's rows before a row index. */
+  countBefore({ thread }: ThreadFilter, before: RowIndex): number {
+    const head = this.#headOf(thread);
+    if (head[0] === before) return 0;
+    return head.length + (this.#sql.countBefore.get(idBytes(thread), before) as number);
+  }
+
+  /** The indexes of up to `limit` rows of a thread, from a position on. */
+  rowIndexesFrom({ thread }: ThreadFilter, from: number, limit: number): readonly RowIndex[] {
+    const root = this.#headOf(thread);
+    const head = root.slice(from - 1);
+    const range = [limit - head.length, Math.max(0, from - 1 - root.length)];
+    return [...head, ...(this.#sql.answers.all(idBytes(thread), ...range) as RowIndex[])];
+  }
+
+  /** The row of a thread's first message, unless that is not final. */
+  #headOf(thread: MessageId): readonly RowIndex[] {
+    const found = this.#sql.chain.get(idBytes(thread)) as ChainColumns | undefined;
+    return found === undefined ? [] : [found[0]];
   }
 
   /**
@@ -156,6 +178,7 @@ function prepare(db: SqlDatabase) {
          WHERE distance > 0 AND thread IS NOT ?`,
       )
       .raw(),
+    topic: value('SELECT topic FROM rows WHERE id = ?'),
     setRoot: db.prepare('UPDATE rows SET thread = ? WHERE place = ?'),
     canBeRoot: value(`SELECT kind <= ${ERASED_ROW} AND NOT ${isThreadOnly} FROM rows WHERE id = ?`),
     isThreadOnly: value(`SELECT ${isThreadOnly} FROM rows WHERE place = ?`),

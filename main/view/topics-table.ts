@@ -1,5 +1,5 @@
 /**
- * Assigns rows to topics, and numbers the rows of each `RowFilter` from 1. That position is not stored, because a move would
+ * Assigns rows to topics, and numbers the rows of each `TopicFilter` from 1. That position is not stored, because a move would
  * change it for all later rows. The table counts a topic's rows per block of row indexes instead, so a lookup sums up blocks
  * and then counts within one. The view of all topics subtracts the counts of the rows that it leaves out.
  */
@@ -7,7 +7,7 @@ import type { SqlDatabase } from '#platform/sql';
 import type { MessageId, TopicId } from '../../shared/model.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
 import type { MessageChange } from '../../shared/view/changes.ts';
-import type { RowFilter, RowIndex, Row } from '../../shared/view/row.ts';
+import type { TopicFilter, RowIndex, Row } from '../../shared/view/row.ts';
 import { ERASED_ROW, idBytes, IN_THREAD, keyBytes } from './stored-row.ts';
 
 /** Rows per block. A million rows make a thousand blocks, so both parts of a lookup are short. */
@@ -102,12 +102,12 @@ export class TopicsTable {
   }
 
   /** A counter that changes whenever the positions of this filter's rows may have changed. */
-  shiftsIn(filter: RowFilter): number {
+  shiftsIn(filter: TopicFilter): number {
     return countedFor(filter).reduce((sum, topic) => sum + (this.#shifts.get(topic) ?? 0), 0);
   }
 
   /** The number of a filter's rows before a row index. */
-  countBefore(filter: RowFilter, rowIndex: RowIndex): number {
+  countBefore(filter: TopicFilter, rowIndex: RowIndex): number {
     const block = blockOf(rowIndex);
     const topics = JSON.stringify(countedFor(filter));
     const count = this.#sql.before.get(topics, block, topics, block * BLOCK, rowIndex) as number;
@@ -116,7 +116,7 @@ export class TopicsTable {
 
   /** The indexes of up to `limit` rows of a filter, from a position on. `rowCount` is that of the whole conversation. */
   rowIndexesFrom(
-    filter: RowFilter,
+    filter: TopicFilter,
     { from, limit }: { readonly from: number; readonly limit: number },
     rowCount: RowIndex,
   ): readonly RowIndex[] {
@@ -144,7 +144,7 @@ export class TopicsTable {
 }
 
 /** The values of the column `topic` that a topic consists of, or that the view of all topics leaves out. */
-export function countedFor(filter: RowFilter): readonly TopicId[] {
+export function countedFor(filter: TopicFilter): readonly TopicId[] {
   return typeof filter === 'string' ? [filter] : [IN_THREAD, ...filter.muted];
 }
 

@@ -2,7 +2,14 @@
 import type { SqlDatabase } from '#platform/sql';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../shared/model.ts';
 import { readKey } from '../../shared/protocol/wire/key.ts';
-import { FLOOR, markOf, NO_TOPIC, type PlaceKey, THREAD_PREFIX } from '../../shared/read-marks.ts';
+import {
+  FLOOR,
+  markOf,
+  NO_TOPIC,
+  type PlaceKey,
+  THREAD_PREFIX,
+  TOPICS_FLOOR,
+} from '../../shared/read-marks.ts';
 import { type RowIndex, UNREAD_MAX } from '../../shared/view/row.ts';
 import {
   CAN_BE_UNREAD,
@@ -77,7 +84,9 @@ export class UnreadRows {
   oldestInThreads(query: UnreadQuery): Seq {
     const common = this.#parametersOf({ ...query, sentElsewhere: undefined }, 1);
     const marks = JSON.stringify(query.readIn ?? {});
-    return (this.#sql.inAnyThread.all({ ...common, marks }) as UnreadColumns[])[0]?.[2] ?? Infinity;
+    const from = this.#rowIndexOf(readToIn(query, FLOOR) + 1);
+    const [oldest] = this.#sql.inAnyThread.all({ ...common, from, marks }) as UnreadColumns[];
+    return oldest?.[2] ?? Infinity;
   }
 
   /** The last answers from a row index on that stay in their threads and may mention everybody. The threads' read marks are not applied. */
@@ -104,7 +113,7 @@ export class UnreadRows {
       announcing: JSON.stringify(query.announcements?.topics ?? []),
       readByAuthor: JSON.stringify(query.readByAuthor ?? {}).replaceAll('-', ''),
       blocked: JSON.stringify(query.blocked ?? []),
-      from: this.#rowIndexOf(readToIn(query, FLOOR) + 1),
+      from: this.#rowIndexOf(readToIn(query, TOPICS_FLOOR) + 1),
       limit,
     };
   }

@@ -27,12 +27,12 @@ import type {
 } from '../../shared/view/query-results.ts';
 import {
   isMessageRow,
+  isThreadFilter,
   type RowFilter,
   type RowIndex,
   type ProtocolSummary,
   type Row,
-  type ThreadQuery,
-  type ThreadRows,
+  type TopicFilter,
 } from '../../shared/view/row.ts';
 import { searchableTextOf, matchSearchTerms, parseSearch } from '../../shared/view/search-text.ts';
 import { listNotificationFor } from '../../shared/view/seats.ts';
@@ -296,7 +296,7 @@ export class ViewDatabase {
   }
 
   /** The newest chat message or call in the view of all topics; null if there is none. */
-  newest(filter: Exclude<RowFilter, TopicId>): Row | null {
+  newest(filter: Exclude<TopicFilter, TopicId>): Row | null {
     const count = this.countIn(filter);
     const range = { from: Math.max(1, count), limit: 1 };
     const [last = 0] =
@@ -311,7 +311,7 @@ export class ViewDatabase {
   messagesBetween(
     range: { readonly after: RowIndex; readonly before: RowIndex },
     selfPerson: PersonKey,
-    filter?: RowFilter,
+    filter?: TopicFilter,
   ): SkippedRows | null {
     const parameters = { ...range, ...parametersOf(filter), self: keyBytes(selfPerson) };
     const [count, first] = this.#sql.between.get(parameters) as [number, RowIndex | null];
@@ -330,13 +330,18 @@ export class ViewDatabase {
   rowsIn(filter: RowFilter | undefined, from: RowIndex, limit: number): Row[] {
     if (filter === undefined || this.countIn(filter) === this.rowCount)
       return this.rows(from, limit);
-    const rowIndexes = this.#tables.topics.rowIndexesFrom(filter, { from, limit }, this.rowCount);
-    return this.rowsAt(rowIndexes).map((row, i) => this.atPosition(filter, row, from + i));
+    const rowIndexes = isThreadFilter(filter)
+      ? this.#tables.threads.rowIndexesFrom(filter, from, limit)
+      : this.#tables.topics.rowIndexesFrom(filter, { from, limit }, this.rowCount);
+    // A thread's first message may have become final after its answers.
+    const rows = [...this.rowsAt(rowIndexes.slice(0, 1)), ...this.rowsAt(rowIndexes.slice(1))];
+    return rows.map((row, i) => this.atPosition(filter, row, from + i));
   }
 
-  /** A row as a filter shows it. A topic has no protocol events. */
+  /** A row as a filter shows it. Only the view of all topics has protocol events. */
   atPosition(filter: RowFilter, row: Row, rowIndex: RowIndex): Row {
-    return { ...row, rowIndex, ...(typeof filter === 'string' && { protocolEventsBefore: null }) };
+    const hasEvents = typeof filter !== 'string' && !isThreadFilter(filter);
+    return { ...row, rowIndex, ...(!hasEvents && { protocolEventsBefore: null }) };
   }
 
   rowsAt(rowIndexes: readonly RowIndex[]): Row[] {
@@ -346,12 +351,16 @@ export class ViewDatabase {
 
   /** The number of a filter's rows before a row index; by default, all of them. */
   countIn(filter: RowFilter, before: RowIndex = this.rowCount + 1): number {
-    return this.#tables.topics.countBefore(filter, before);
+    const { threads, topics } = this.#tables;
+    return isThreadFilter(filter)
+      ? threads.countBefore(filter, before)
+      : topics.countBefore(filter, before);
   }
 
-  /** A counter that changes whenever the positions of this filter's rows may have changed. */
-  shiftsIn(filter: RowFilter): number {
-    return this.#tables.topics.shiftsIn(filter);
+  /** A value that changes whenever the positions of this filter's rows may have changed. */
+  shiftsIn(filter: RowFilter): number | string {
+    const { threads, topics } = this.#tables;
+    return isThreadFilter(filter) ? threads.shiftsIn(filter) : topics.shiftsIn(filter);
   }
 
   newestByAuthor(upTo: Seq): Record<PersonKey, MessageId> {
@@ -392,28 +401,6 @@ export class ViewDatabase {
       const stored = this.#sql.find.get(idBytes(id)) as StoredRow | undefined;
       return stored === undefined ? [] : [this.#read(stored)];
     });
-  }
-
-  /** The newest `limit` answers in a thread with a seq below `before`, in log order. */
-  thread({ from, limit, message, seq }: ThreadQuery): ThreadRows {
-    const { threads } = this.#tables;
-    const root = idBytes(message);
-    const roots = this.find([message]);
-    const indexAt = (rowIndex: RowIndex): RowIndex =>
-      1 + roots.length + threads.countBefore(root, rowIndex);
-    const rowCount = indexAt(this.rowCount + 1) - 1;
-    const first =
-      from ??
-      (seq === undefined ? Math.max(1, rowCount - limit + 1) : indexAt(this.rowIndexOf(seq)));
-    const head = roots.slice(first - 1);
-    const skipped = Math.max(0, first - 1 - roots.length);
-    const answers = this.rowsAt(threads.answersTo(root, skipped, limit - head.length));
-    const rows = [...head, ...answers].map((row, at) => ({
-      ...row,
-      rowIndex: first + at,
-      protocolEventsBefore: null,
-    }));
-    return { rowCount, rows };
   }
 
   /** Null for a message that is not final. */
@@ -531,7 +518,7 @@ export class ViewDatabase {
 /** SQL for `passesFilter`, with the parameters of {@link parametersOf}. */
 const PASSES_FILTER = `coalesce(topic IN (SELECT value FROM json_each(@counted)), 0) = @isTopic`;
 
-function parametersOf(filter: RowFilter | undefined) {
+function parametersOf(filter: TopicFilter | undefined) {
   const counted = JSON.stringify(filter === undefined ? [] : countedFor(filter));
   return { counted, isTopic: Number(typeof filter === 'string') };
 }

@@ -29,8 +29,8 @@ import type {
   RowIndex,
   ProtocolSummary,
   Row,
-  ThreadQuery,
-  ThreadRows,
+  ThreadFilter,
+  TopicFilter,
 } from '../../shared/view/row.ts';
 import type { ParsedSearch } from '../../shared/view/search-text.ts';
 import type { Clocks } from '../../shared/view/written-at.ts';
@@ -118,7 +118,9 @@ export interface ViewUpdate extends RowChanges {
   /** List notifications for the local user. */
   readonly listNotices: readonly ListNotice[];
   /** The same change in the rows that the window shows. */
-  readonly shown: RowChanges & { readonly filter: RowFilter };
+  readonly shown: RowChanges & { readonly filter: TopicFilter };
+  /** And in the thread that it shows, if any. */
+  readonly thread?: RowChanges & ThreadFilter;
 }
 
 /** The result type of each query. */
@@ -136,9 +138,9 @@ export interface ViewAnswers {
   readonly 'unread-in': Patch<number>;
   readonly 'newest-by-author': Readonly<Record<PersonKey, MessageId>>;
   readonly show: null;
+  readonly 'show-thread': null;
   readonly lists: readonly ListVersion[];
   readonly find: readonly Row[];
-  readonly thread: ThreadRows;
   readonly details: MessageDetails | null;
   readonly search: SearchResult;
 }
@@ -175,11 +177,12 @@ export type ViewQuery =
   | { readonly kind: 'newest-by-author'; readonly upTo: Seq }
   /** Selects the filter for `ViewUpdate.shown`. The first such change is emitted before the answer. */
   | { readonly kind: 'show'; readonly topic: TopicId | null; readonly muted: readonly TopicId[] }
+  /** Likewise for `ViewUpdate.thread`. */
+  | { readonly kind: 'show-thread'; readonly thread: MessageId | null }
   /** The newest lists that are not closed. */
   | { readonly kind: 'lists'; readonly limit: number }
   /** Rows of messages, without those that are not final. */
   | { readonly kind: 'find'; readonly ids: readonly MessageId[] }
-  | ({ readonly kind: 'thread' } & ThreadQuery)
   /** Null for a message that is not final. */
   | { readonly kind: 'details'; readonly id: MessageId }
   | ({ readonly kind: 'search' } & ViewSearchQuery);

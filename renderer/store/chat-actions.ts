@@ -67,6 +67,7 @@ export interface ChatActions
   readonly run: (command: UiCommand) => void;
   /** Records the visible range and loads its missing rows. */
   readonly showRange: (from: RowIndex, to: RowIndex) => void;
+  readonly showThreadRange: (from: RowIndex, to: RowIndex) => void;
   readonly setViewingEnd: (isViewingEnd: boolean) => void;
   /** Call with the rows on screen, so that only their places become read. */
   readonly trackScreen: ReadReporter['trackScreen'];

@@ -14,12 +14,13 @@ import type {
 } from '../../shared/ipc/contract.ts';
 import type { PersonInGroup } from '../../shared/ipc/people.ts';
 import type { MailDelivery } from '../../shared/status/mailbox.ts';
-import type { MessageId, PeerError, PersonKey, Seq, TopicId } from '../../shared/model.ts';
+import type { MessageId, PeerError, PersonKey, TopicId } from '../../shared/model.ts';
 import type { Comparison } from '../../shared/safety-check.ts';
 import type { LinkPreview } from '../../shared/record/link-preview.ts';
 import type { ListStyle } from '../../shared/record/list.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import type { ConversationState } from './conversation/conversation.ts';
+import type { RecentPlace } from './conversation/recent-places.ts';
 import type { DraftAttachment, VoiceRecording } from './files/draft-attachments.ts';
 import type { Place } from './composer/place.ts';
 import type { HeldText } from './tap-journal.ts';
@@ -43,6 +44,9 @@ export type ScrollRequest =
     }
   /** Return to the position before the jumps. */
   | { readonly kind: 'back' };
+
+/** The fields of {@link ChatState} that have the rows of a list. */
+export type ListName = 'conversation' | 'thread';
 
 export type SettingsPage = 'general' | 'chats' | 'data' | 'advanced';
 
@@ -231,8 +235,12 @@ export interface ChatState {
   readonly searchRequest: OpenSearchRequest | null;
   /** The message whose thread is open. */
   readonly threadRoot: MessageId | null;
-  /** The answer in it that the last jump has gone to. Each jump is a new object, compared by identity. */
-  readonly soughtAnswer: { readonly id: MessageId; readonly seq: Seq | null } | null;
+  /** Its rows; null until they have arrived. */
+  readonly thread: ConversationState | null;
+  /** Like `scrollRequest`, for the thread. */
+  readonly threadScrollRequest: ScrollRequest | null;
+  /** Of all groups, the one that was left last first. */
+  readonly recentPlaces: readonly RecentPlace[];
   readonly groupListSearch: GroupListSearchState;
   /** The current query, highlighted in the conversation; empty if there is none. */
   readonly highlightedQuery: string;

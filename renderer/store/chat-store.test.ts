@@ -140,7 +140,7 @@ test('late events of a deselected group are ignored', async () => {
   const before = chat.store.getState();
   fake.answers.app = appView({ selected: 'here' });
   fake.emit('rows-changed', changeTo(textRow(2)));
-  expect(chat.store.getState()).toBe(before);
+  expect(chat.store.getState()).toEqual({ ...before, recentPlaces: [] });
 });
 
 test('an unreachable main process is reported, and can be retried', async () => {

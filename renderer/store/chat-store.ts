@@ -1,26 +1,18 @@
 /**
- * Connects the store to a bridge, and builds its actions. It decides when to request a page of rows; feed.ts handles snapshots and
- * events. Closing the store ends all subscriptions.
+ * Connects the store to a bridge, and builds its actions. feed.ts handles snapshots and events.
+ * Closing the store ends all subscriptions.
  */
 import type { StoreApi } from 'zustand/vanilla';
 import { shallow } from 'zustand/vanilla/shallow';
-import type { AppView, GroupRef, GroupSnapshot } from '../../shared/ipc/contract.ts';
+import type { AppView, GroupSnapshot } from '../../shared/ipc/contract.ts';
 import type { LockstepBridge } from '../../shared/ipc/requests.ts';
 import type { MessageId } from '../../shared/model.ts';
-import type { RowIndex } from '../../shared/view/row.ts';
 import type { ChatActions } from './chat-actions.ts';
 import type { ChatState } from './chat-state.ts';
 import { createComposerActions } from './composer/composer-actions.ts';
-import {
-  finalRowAt,
-  isPageComplete,
-  PAGE_SIZE,
-  pageOf,
-  topicFilterOf,
-  VIEWPORT_SLACK,
-} from './conversation/conversation.ts';
 import { createForwarding } from './conversation/forwarding.ts';
 import { createNavigation } from './conversation/navigation.ts';
+import { createPageLoader } from './conversation/page-loader.ts';
 import { messageById } from './conversation/references.ts';
 import { createSelectionActions } from './conversation/selection.ts';
 import { Drafts, type DraftsState } from './composer/drafts.ts';
@@ -63,7 +55,8 @@ export function createChatStore(
   const sendOrder = new SendOrder(store, (place, text) => drafts.restore(place, text));
   const { getSnapshot, journal } = openJournal(bridge, store, sendOrder);
   const feed = createFeed(bridge, store, getSnapshot);
-  const loader = createPageLoader(bridge, store);
+  const loader = createPageLoader(bridge, store, 'conversation');
+  const threadLoader = createPageLoader(bridge, store, 'thread');
   const requests = createIpcRequests(journal.ask, () => store.getState().app.selected);
   const reading = new ReadReporter(requests, store);
   const stopReadReports = reading.start();
@@ -94,6 +87,7 @@ export function createChatStore(
       switcher,
     }),
     showRange: loader.showRange,
+    showThreadRange: threadLoader.showRange,
     retry: feed.refresh,
   };
   // A pending answer stays in its thread only if its root is here.
@@ -118,6 +112,7 @@ export function createChatStore(
       feed.close();
       stopDrafts();
       loader.close();
+      threadLoader.close();
       stopFiles();
       stopReadReports();
       stopCommands();
@@ -208,86 +203,4 @@ function createMessageLoader(
     if (queuedIds.size === 0) queueMicrotask(() => ignoreFailure(load()));
     queuedIds.add(message);
   };
-}
-
-/** The pages near the viewport, for one row generation of one group. */
-interface PageRange {
-  readonly group: GroupRef;
-  readonly rowGeneration: number;
-  readonly first: number;
-  readonly last: number;
-  /** Pages with a request in flight. */
-  readonly loadingPages: Set<number>;
-}
-
-/**
- * Pagination: keeps the pages near the viewport complete by requesting missing rows whenever the conversation changes. This
- * recovers from a failed request, from rows that the main process had not read yet, and from a snapshot that lacked
- * them.
- */
-function createPageLoader(
-  bridge: LockstepBridge,
-  store: StateStore,
-): { readonly showRange: ChatActions['showRange']; readonly close: () => void } {
-  let range: PageRange | null = null;
-
-  function isShown({ group, rowGeneration }: PageRange): boolean {
-    const { app, conversation, destination } = store.getState();
-    return (
-      app.selected === group && destination === null && conversation.rowGeneration === rowGeneration
-    );
-  }
-
-  function showRange(from: RowIndex, to: RowIndex): void {
-    const first = pageOf(Math.max(1, from));
-    const last = pageOf(Math.max(1, to));
-    const { app, conversation } = store.getState();
-    const { rowGeneration, viewport } = conversation;
-    const group = app.selected;
-    if (group === null) return;
-    const loadingPages = range !== null && isShown(range) ? range.loadingPages : new Set<number>();
-    range = { group, rowGeneration, first, last, loadingPages };
-    if (Math.abs(pageOf(Math.max(1, viewport)) - first) > VIEWPORT_SLACK) {
-      store.apply({ kind: 'viewport-moved', rowIndex: Math.max(1, from) });
-    }
-    loadMissingPages();
-  }
-
-  function loadMissingPages(): void {
-    if (range === null || !isShown(range)) return;
-    const { conversation } = store.getState();
-    for (let page = range.first; page <= range.last; page += 1) {
-      if (range.loadingPages.has(page) || isPageComplete(conversation, page)) continue;
-      if (page * PAGE_SIZE < conversation.rowCount) ignoreFailure(load(range, page));
-    }
-  }
-
-  async function load(requestedRange: PageRange, page: number): Promise<void> {
-    const { loadingPages, group } = requestedRange;
-    loadingPages.add(page);
-    try {
-      const from = page * PAGE_SIZE + 1;
-      const rows = await bridge.loadRows({
-        group,
-        from,
-        limit: PAGE_SIZE,
-        ...topicFilterOf(store.getState().conversation),
-      });
-      if (!isShown(requestedRange)) return;
-      const { conversation } = store.getState();
-      // Apply only new rows. If known rows counted as a change, a page that the main process cannot complete would be
-      // requested forever.
-      const missing = rows.filter(
-        ({ rowIndex }) => finalRowAt(conversation, rowIndex) === undefined,
-      );
-      store.apply({ kind: 'rows-loaded', rows: missing });
-    } finally {
-      loadingPages.delete(page);
-    }
-  }
-
-  const close = store.subscribe(({ conversation }, before) => {
-    if (conversation !== before.conversation) loadMissingPages();
-  });
-  return { showRange, close };
 }

@@ -1,14 +1,17 @@
 /** Feeds IPC events into the store, and decides when to request a snapshot. reducer.ts interprets the events. */
+import { shallow } from 'zustand/vanilla/shallow';
 import type { AppView, RendererEvent } from '../../shared/ipc/contract.ts';
 import type { LockstepBridge } from '../../shared/ipc/requests.ts';
+import type { ChatState } from './chat-state.ts';
 import type { LoadedSnapshot, OpenJournal } from './open-journal.ts';
 import { draftArgsOf, type Place, placeIn, shownPlace } from './composer/place.ts';
+import { recentPlacesAfter } from './conversation/recent-places.ts';
 import type { ChatEvent } from './reducer.ts';
-import { describeFailure } from './requests.ts';
+import { describeFailure, ignoreFailure } from './requests.ts';
 import type { StateStore } from './state-store.ts';
 
 /** The events that change the store's state. */
-type StateEvent = Exclude<RendererEvent, { readonly kind: 'command-chosen' }>;
+type StateEvent = Exclude<RendererEvent, { readonly kind: 'command-chosen' | 'group-changed' }>;
 
 export interface Feed {
   readonly refresh: () => void;
@@ -72,6 +75,12 @@ export function createFeed(
     refresh();
   }
 
+  function dropOutdatedPlaces(event: RendererEvent): void {
+    if (!('group' in event)) return;
+    const recentPlaces = recentPlacesAfter(store.getState(), event);
+    if (recentPlaces !== store.getState().recentPlaces) store.setFields({ recentPlaces });
+  }
+
   function leaveFor(place: Place | null): void {
     store.apply({ kind: 'place-chosen', place });
   }
@@ -81,6 +90,8 @@ export function createFeed(
     const generation = latestGeneration;
     const isLatest = (): boolean => !closed && generation === latestGeneration;
     buffered ??= [];
+    // A place that the user has just left lacks these.
+    for (const event of buffered) dropOutdatedPlaces(event);
     const settle = (outcome: ChatEvent): void => {
       if (!isLatest()) return;
       const events = buffered ?? [];
@@ -105,7 +116,17 @@ export function createFeed(
   }
 
   const unsubscribe = bridge.subscribe((event) => {
-    if (event.kind !== 'command-chosen') handleEvent(event);
+    // Before any buffering, since the user may go back while a snapshot is in flight.
+    dropOutdatedPlaces(event);
+    if (event.kind !== 'command-chosen' && event.kind !== 'group-changed') handleEvent(event);
+  });
+  // The events of a new generation are dropped until its snapshot, which has no thread. So the thread is then selected again.
+  const stopThreads = store.subscribe((state, before) => {
+    const [was, is] = [selectedThreadOf(before), selectedThreadOf(state)];
+    if (shallow(was, is)) return;
+    if (was !== null && was.group !== is?.group)
+      ignoreFailure(bridge.selectThread({ group: was.group, thread: null }));
+    if (is !== null) ignoreFailure(bridge.selectThread({ group: is.group, thread: is.thread }));
   });
   return {
     refresh: () => refresh(),
@@ -118,8 +139,14 @@ export function createFeed(
     close: () => {
       closed = true;
       unsubscribe();
+      stopThreads();
     },
   };
+}
+
+function selectedThreadOf({ app, conversation, destination, isCached, threadRoot }: ChatState) {
+  if (app.selected === null || threadRoot === null || destination !== null || isCached) return null;
+  return { group: app.selected, thread: threadRoot, rowGeneration: conversation.rowGeneration };
 }
 
 /** Requests the app state and the selected group's snapshot. */

@@ -3,7 +3,7 @@ import type { MessageId, Seq } from '../../shared/model.ts';
 import { highest, NO_TOPIC, type PlaceMarks, placeKeyOf } from '../../shared/read-marks.ts';
 import type { RowIndex } from '../../shared/view/row.ts';
 import type { ChatState } from './chat-state.ts';
-import { type ConversationState, finalRowAt, topicFilterOf } from './conversation/conversation.ts';
+import { type ConversationState, finalRowAt, placeArgsOf } from './conversation/conversation.ts';
 import { isText, rowAt, type RowRange, totalRowCount } from './conversation/rows.ts';
 import { isSamePlace, type Place, shownPlace } from './composer/place.ts';
 import { isOwnMessage } from './selectors.ts';
@@ -39,7 +39,7 @@ export class ReadReporter {
       const hasNothingNew =
         before.attention.lastSeenRow === attention.lastSeenRow &&
         before.conversation.pending.length >= conversation.pending.length;
-      if (wasViewingEnd && hasNothingNew && !before.isCached) return;
+      if (wasViewingEnd && hasNothingNew && !isUnconfirmed(before)) return;
       void this.#requests.markRead(this.#readUpTo(conversation.seq));
     });
   }
@@ -63,7 +63,7 @@ export class ReadReporter {
 
   get #seen(): Seen {
     const { app, conversation } = this.#store.getState();
-    const list = `${app.selected} ${conversation.topic} ${conversation.rowGeneration}`;
+    const list = `${app.selected} ${conversation.topic} ${conversation.listId}`;
     return this.#lastSeen?.list === list
       ? this.#lastSeen
       : { list, onScreen: {}, scrolledPast: {} };
@@ -78,7 +78,7 @@ export class ReadReporter {
       status?.topics?.[0] !== undefined || Object.keys(shown).some((place) => place !== NO_TOPIC);
     return hasTopics && conversation.topic === undefined
       ? { seq, shown }
-      : { seq, ...topicFilterOf(conversation) };
+      : { seq, ...placeArgsOf(conversation) };
   }
 
   /**
@@ -87,19 +87,19 @@ export class ReadReporter {
    */
   reportWriting(place: Place): void {
     const state = this.#store.getState();
-    const { attention, conversation, destination, isCached } = state;
+    const { attention, conversation } = state;
     const isMarked = attention.isViewingEnd && !attention.hasMissedMessages;
     const { seq } = conversation;
-    if (!isCached && !isMarked && destination === null && isSamePlace(place, shownPlace(state)))
+    if (!isUnconfirmed(state) && !isMarked && isSamePlace(place, shownPlace(state)))
       void this.#requests.markRead(this.#readUpTo(seq, { [NO_TOPIC]: seq }));
   }
 
   /** Marks what was shown down to `rowIndex` as read, and lowers the unread count. */
   async reportUpTo(rowIndex: RowIndex): Promise<void> {
-    const { app, conversation, isCached } = this.#store.getState();
+    const { app, conversation } = this.#store.getState();
     const pending = conversation.foldedPending.rows[rowIndex - conversation.rowCount - 1]?.id;
     const seq = pending === undefined ? finalRowAt(conversation, rowIndex)?.seq : conversation.seq;
-    if (isCached || seq === undefined) return;
+    if (isUnconfirmed(this.#store.getState()) || seq === undefined) return;
     const unread = await this.#requests.markPartlyRead({
       ...this.#readUpTo(seq),
       ...(pending !== undefined && { pending }),
@@ -117,7 +117,7 @@ export class ReadReporter {
    * at the first unread message that was not seen.
    */
   async reportInThread(seen: ReadonlySet<MessageId>): Promise<void> {
-    const { attention, conversation, isCached, status } = this.#store.getState();
+    const { attention, conversation, status } = this.#store.getState();
     const unread: { readonly id: MessageId; readonly rowIndex: RowIndex }[] = [];
     let rowIndex = totalRowCount(conversation);
     for (; rowIndex > 0 && unread.length < attention.unreadCount; rowIndex -= 1) {
@@ -126,7 +126,7 @@ export class ReadReporter {
       const row = rowAt(conversation, rowIndex);
       if (isText(row) && !isOwnMessage(status, row)) unread.unshift({ id: row.id, rowIndex });
     }
-    if (isCached || unread.length === 0) return;
+    if (isUnconfirmed(this.#store.getState()) || unread.length === 0) return;
     const firstUnseen = unread.findIndex(({ id }) => !seen.has(id));
     const lastSeen = firstUnseen === -1 ? unread.at(-1) : unread[firstUnseen - 1];
     if (lastSeen === undefined) return;
@@ -137,16 +137,14 @@ export class ReadReporter {
   }
 }
 
-function isReadingEnd({
-  app,
-  attention,
-  conversation,
-  isCached,
-  phase,
-  status,
-}: ChatState): boolean {
-  // Don't mark from a cached screen: a read mark also covers all pending messages, and the cache may lack some of them.
-  if (app.selected === null || phase.kind !== 'open' || isCached) return false;
+/** Nothing is marked before a place's snapshot: a read mark also covers all pending messages, and the screen may lack some of them. */
+export function isUnconfirmed({ destination, isCached }: ChatState): boolean {
+  return isCached || destination !== null;
+}
+
+function isReadingEnd(state: ChatState): boolean {
+  const { app, attention, conversation, phase, status } = state;
+  if (app.selected === null || phase.kind !== 'open' || isUnconfirmed(state)) return false;
   // Before the status and the first entry have arrived, the conversation only appears empty.
   if (status === null || (conversation.seq === 0 && conversation.pending.length === 0))
     return false;

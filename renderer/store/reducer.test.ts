@@ -98,7 +98,7 @@ test('older rows loaded while scrolling replace their placeholders', () => {
     snapshot: snapshot({ conversation: conversationOf([textRow(3)]) }),
   };
   expect(texts(after(tail))).toEqual(['placeholder', 'placeholder', 'final message 3']);
-  const loaded = after(tail, { kind: 'rows-loaded', rows: textRows(1, 2) });
+  const loaded = after(tail, { kind: 'rows-loaded', list: 'conversation', rows: textRows(1, 2) });
   expect(texts(loaded)).toEqual(['final message 1', 'final message 2', 'final message 3']);
 });
 
@@ -484,7 +484,7 @@ test('simple events update their fields', () => {
     { kind: 'error-reported', payload: error },
     { kind: 'settings-chosen', settings: chosen },
     { kind: 'status-changed', payload: status({ pendingCount: 4 }) },
-    { kind: 'viewport-moved', rowIndex: 1 },
+    { kind: 'viewport-moved', list: 'conversation', rowIndex: 1 },
   );
   expect(state).toMatchObject({
     warning: error,

@@ -32,9 +32,10 @@ import {
   keptAttention,
   withVisit,
 } from './attention.ts';
-import type { ChatState, MessageSelection } from './chat-state.ts';
+import type { ChatState, ListName, MessageSelection } from './chat-state.ts';
 import {
   conversationFromSnapshot,
+  type ConversationState,
   EMPTY_CONVERSATION,
   withRowsUpdate,
   withOrder,
@@ -42,7 +43,9 @@ import {
   withRows,
   withUnfitRoots,
 } from './conversation/conversation.ts';
-import { loadedRow, rowIndexOf } from './conversation/references.ts';
+import { recallPlace, recentPlacesWith, reconciled } from './conversation/recent-places.ts';
+import { loadedRow, listWith, rowIndexOf } from './conversation/references.ts';
+import { threadAfter, withThreadFollowing } from './conversation/threads.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
 import { type Place, placeIn, placeKey } from './composer/place.ts';
 import type { FileState, PeerStatus } from '../../shared/status/peer.ts';
@@ -66,8 +69,8 @@ export type ChatEvent =
   /** The chat with the chosen person has this ref. */
   | { readonly kind: 'chat-made'; readonly app: AppView; readonly group: GroupRef }
   | { readonly kind: 'snapshot-failed'; readonly message: string }
-  | { readonly kind: 'rows-loaded'; readonly rows: readonly Row[] }
-  | { readonly kind: 'viewport-moved'; readonly rowIndex: RowIndex }
+  | { readonly kind: 'rows-loaded'; readonly list: ListName; readonly rows: readonly Row[] }
+  | { readonly kind: 'viewport-moved'; readonly list: ListName; readonly rowIndex: RowIndex }
   | { readonly kind: 'selection-changed'; readonly selection: MessageSelection | null }
   | {
       readonly kind: 'referenced-loaded';
@@ -99,7 +102,8 @@ type PlainField =
   | 'heldTexts'
   | 'searchRequest'
   | 'threadRoot'
-  | 'soughtAnswer'
+  | 'threadScrollRequest'
+  | 'recentPlaces'
   | 'listNotice';
 
 /** The values of the selected group's fields while no group is selected. */
@@ -122,7 +126,8 @@ const NO_GROUP = {
   scrollRequest: null,
   searchRequest: null,
   threadRoot: null,
-  soughtAnswer: null,
+  thread: null,
+  threadScrollRequest: null,
   highlightedQuery: '',
   listNotice: null,
   warning: null,
@@ -132,6 +137,7 @@ export const INITIAL_STATE: ChatState = {
   ...NO_GROUP,
   draftAttachments: [],
   heldTexts: [],
+  recentPlaces: [],
   windowKey: '',
   discardedRecording: null,
   unsavedSettingsCount: 0,
@@ -158,6 +164,10 @@ export const INITIAL_STATE: ChatState = {
 };
 
 export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
+  return withThreadFollowing(state, stateAfter(state, event));
+}
+
+function stateAfter(state: ChatState, event: ChatEvent): ChatState {
   switch (event.kind) {
     case 'app-changed':
       return { ...state, app: appAfter(state, event.payload) };
@@ -204,9 +214,9 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     case 'snapshot-failed':
       return { ...state, phase: { kind: 'unreachable', message: event.message } };
     case 'rows-loaded':
-      return { ...state, conversation: withRows(state.conversation, event.rows) };
+      return withList(state, event.list, (shown) => withRows(shown, event.rows));
     case 'viewport-moved':
-      return { ...state, conversation: { ...state.conversation, viewport: event.rowIndex } };
+      return withList(state, event.list, (shown) => ({ ...shown, viewport: event.rowIndex }));
     case 'selection-changed':
       return applySelection(state, event.selection);
     case 'referenced-loaded':
@@ -228,6 +238,15 @@ export function applyEvent(state: ChatState, event: ChatEvent): ChatState {
     default:
       return assertNever(event, 'event');
   }
+}
+
+function withList(
+  state: ChatState,
+  list: ListName,
+  change: (shown: ConversationState) => ConversationState,
+): ChatState {
+  const shown = state[list];
+  return shown === null ? state : { ...state, [list]: change(shown) };
 }
 
 /** Jumps to a message if it is loaded. Otherwise the group opens at the first unread message, as usual. */
@@ -261,7 +280,7 @@ function applyMute(
 function applySelection(state: ChatState, selection: MessageSelection | null): ChatState {
   const referencedRows = new Map(state.referencedRows);
   for (const id of selection?.messages ?? []) {
-    const row = loadedRow(state.conversation, id);
+    const row = loadedRow(listWith(state, id), id);
     if (row !== undefined) referencedRows.set(id, row);
   }
   return { ...state, selection, referencedRows };
@@ -309,8 +328,10 @@ function applyPhase(state: ChatState, phase: GroupPhase): ChatState {
   return { ...state, ...NO_GROUP, phase };
 }
 
-/** Leaves the place on screen at once. The next snapshot fills the new one. */
-function applyPlace(state: ChatState, place: Place | null): ChatState {
+/** Leaves the place on screen at once. The new one is a recent place, or else empty until the next snapshot. */
+function applyPlace(before: ChatState, place: Place | null): ChatState {
+  const recentPlaces = recentPlacesWith(before.recentPlaces, before, before.conversation);
+  const state = { ...before, recentPlaces };
   const { shownInvitation: _, ...app } = withShownTopic(state);
   const left = { ...state, ...NO_GROUP, app: { ...app, selected: null } };
   if (place === null) return { ...left, phase: { kind: 'start' } };
@@ -318,10 +339,11 @@ function applyPlace(state: ChatState, place: Place | null): ChatState {
   const chosen = { destination: place, windowKey: placeKey(place) };
   if (person !== undefined) return { ...left, ...chosen, phase: { kind: 'switching' } };
   const conversation = { ...EMPTY_CONVERSATION, ...(topic !== undefined && { topic }) };
+  const recalled = recallPlace(before, place);
   if (group === state.app.selected) {
     const cleared = { selection: null, scrollRequest: null, storedDrafts: null, threadRoot: null };
     const attention = { ...INITIAL_ATTENTION, cameAt: state.attention.cameAt };
-    return { ...state, ...cleared, attention, conversation, destination: place };
+    return { ...state, ...cleared, attention, conversation, ...recalled, destination: place };
   }
   if (app.direct?.invitations.some(({ chat }) => chat === group) === true)
     return { ...left, app: { ...left.app, shownInvitation: group }, phase: { kind: 'start' } };
@@ -332,6 +354,7 @@ function applyPlace(state: ChatState, place: Place | null): ChatState {
     app: { ...app, selected: group },
     conversation,
     phase: { kind: isOpen ? 'switching' : 'loading' },
+    ...(isOpen && recalled),
   };
 }
 
@@ -361,10 +384,12 @@ function applySnapshot(
   const { draft, draftTarget, threadDrafts = [] } = snapshot;
   const { deliveries = [], phase, presence, status, comparisons, warning } = snapshot;
   const order = pendingOrderOf(status);
-  const conversation = conversationFromSnapshot(snapshot.conversation, snapshot.pending, order);
+  const loaded = conversationFromSnapshot(snapshot.conversation, snapshot.pending, order);
   // Within the same group, the thread and the search keep their state.
   const isSameGroup = state.app.selected === app.selected;
-  const isSamePlace = isSameGroup && state.conversation.topic === conversation.topic;
+  const isSamePlace = isSameGroup && state.conversation.topic === loaded.topic;
+  const conversation = isSamePlace ? reconciled(state.conversation, loaded) : loaded;
+  const { files, referencedRows, thread, threadRoot, threadScrollRequest } = state;
   const searchRequest = isSameGroup ? state.searchRequest : null;
   const knownDrafts = isSamePlace ? state.storedDrafts : null;
   const drafts =
@@ -385,8 +410,8 @@ function applySnapshot(
     },
     bookmarks: new Set(snapshot.bookmarks),
     searchRequest,
-    threadRoot: isSamePlace ? state.threadRoot : null,
-    soughtAnswer: isSamePlace ? state.soughtAnswer : null,
+    ...(isSamePlace && { thread, threadRoot, threadScrollRequest }),
+    ...(conversation !== loaded && { files, referencedRows }),
     highlightedQuery: searchRequest === null ? '' : state.highlightedQuery,
     storedDrafts: phase.kind === 'open' || phase.kind === 'joining' ? drafts : null,
     windowKey: isSameGroup ? state.windowKey : (app.selected ?? ''),
@@ -441,7 +466,7 @@ function applyRows(state: ChatState, update: RowsUpdate): ChatState {
   const referencedRows = referencedAfter(state, [...update.rows, ...(update.elsewhere ?? [])]);
   const conversation = withUnfitRoots(withRowsUpdate(state.conversation, update), referencedRows);
   const attention = attentionAfterRows(state, conversation, update);
-  return { ...state, conversation, attention, referencedRows };
+  return { ...state, conversation, attention, referencedRows, thread: threadAfter(state, update) };
 }
 
 /** Applies changed rows to `referencedRows`, and adds the selected messages that have just become final. */

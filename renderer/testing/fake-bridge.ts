@@ -14,6 +14,7 @@ import type {
   InviteLinkInfo,
   MessageDetails,
   RendererEvent,
+  RowsUpdate,
   GroupSnapshot,
 } from '../../shared/ipc/contract.ts';
 import { EMPTY_LISTING, type MessageListing } from '../../shared/ipc/overview.ts';
@@ -136,13 +137,34 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
   };
   const requests: { name: RequestName; args: unknown }[] = [];
   const listeners = new Set<(event: RendererEvent) => void>();
+  let selectedThread: MessageId | null = null;
+  let emitted: RowsUpdate | null = null;
 
   function tell(event: RendererEvent): void {
     for (const listener of listeners) listener(event);
   }
 
   function emit<Kind extends GroupEvent['kind']>(kind: Kind, payload: PayloadOf<Kind>): void {
-    tell({ group: answers.app.selected ?? '', kind, payload } as RendererEvent);
+    const event = { group: answers.app.selected ?? '', kind, payload } as RendererEvent;
+    if (event.kind !== 'rows-changed') return tell(event);
+    emitted = event.payload;
+    if (selectedThread === null) return tell(event);
+    const rows = threadRows(selectedThread);
+    const inThread = { thread: selectedThread, rowCount: rows.length, rows: rows.slice(-200) };
+    const flags = { isRenumbered: true, isShifted: false };
+    tell({ ...event, payload: { ...event.payload, inThread: { ...inThread, ...flags } } });
+  }
+
+  /** An update that changes nothing in the conversation. */
+  function lastUpdate(): RowsUpdate {
+    const nothing = { rows: [], projected: [], skipped: null, caughtUpAt: 0, isShifted: false };
+    return { ...(emitted ?? answers.snapshot.conversation), ...nothing };
+  }
+
+  function threadRows(root: MessageId): readonly Row[] {
+    const known = [...answers.snapshot.conversation.rows, ...answers.far];
+    const all = [...known.filter(({ id }) => id === root).slice(0, 1), ...answers.thread];
+    return all.map((row, at) => ({ ...row, rowIndex: at + 1 }));
   }
 
   function change(app: AppView): void {
@@ -169,7 +191,10 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
       change({ ...answers.app, selected: group });
       return null;
     },
-    getSnapshot: () => answers.snapshot,
+    getSnapshot: () => {
+      emitted = null;
+      return answers.snapshot;
+    },
     openDirectChat: () => answers.directChat,
     writeToPerson: () => answers.directChat,
     startGroup: () => answers.start,
@@ -214,15 +239,14 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     chooseFileServers: () => answers.relayChoice,
     readInvite: () => answers.invite,
     sendText: ({ replyTo, text }) => send(text, replyTo),
-    loadRows: ({ from, limit }) => load(from, limit),
-    getThread: ({ from, limit, message, seq }) => {
-      const known = [...answers.snapshot.conversation.rows, ...answers.far];
-      const all = [...known.filter(({ id }) => id === message).slice(0, 1), ...answers.thread];
-      const rows = all.map((row, at) => ({ ...row, rowIndex: at + 1 }));
-      const first = from ?? rows.find((row) => row.seq === seq)?.rowIndex;
-      const wanted =
-        first === undefined ? rows.slice(-limit) : rows.slice(first - 1, first - 1 + limit);
-      return { rowCount: all.length, rows: wanted };
+    loadRows: ({ from, limit, thread }) =>
+      thread === undefined
+        ? load(from, limit)
+        : threadRows(thread).slice(from - 1, from - 1 + limit),
+    selectThread: ({ thread }) => {
+      selectedThread = thread;
+      if (thread !== null) queueMicrotask(() => emit('rows-changed', lastUpdate()));
+      return null;
     },
     findMessages: ({ messages }) => answers.far.filter(({ id }) => messages.includes(id)),
     getLists: () =>
@@ -244,7 +268,8 @@ export function createFakeBridge(given: Partial<FakeAnswers> = {}): FakeBridge {
     getBookmarks: () => answers.listing,
     getMentions: () => answers.listing,
     // In the fixtures, a row's position equals its sequence number.
-    findRowIndex: ({ seq }) => seq,
+    findRowIndex: ({ seq, thread }) =>
+      thread === undefined ? seq : threadRows(thread).findIndex((row) => row.seq === seq) + 1,
     exportConversation: () => ok('/home/ann/Lake weekend.html'),
     copyText: () => true,
     hasTray: () => answers.hasTray,

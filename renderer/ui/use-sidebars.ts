@@ -66,11 +66,11 @@ export function useSidebars(): Sidebars {
     if (wantsSearch && !groupsFit) setOverlay('groups');
   }, [groupsFit, wantsSearch]);
   const scrollRequest = useChat((state) => state.scrollRequest);
-  const soughtAnswer = useChat((state) => state.soughtAnswer);
+  const threadScrollRequest = useChat((state) => state.threadScrollRequest);
   useEffect(() => {
-    if (scrollRequest !== null || soughtAnswer !== null)
+    if (scrollRequest !== null || threadScrollRequest !== null)
       setOverlay((current) => (isTouch || current === 'groups' ? null : current));
-  }, [scrollRequest, soughtAnswer, isTouch]);
+  }, [scrollRequest, threadScrollRequest, isTouch]);
 
   useListener(overlay === null ? null : window, 'keydown', (event) => {
     // An open dialog closes first.

@@ -626,6 +626,15 @@ export interface RowsUpdate extends ConversationRows {
   readonly elsewhere?: readonly Row[];
   /** A message was moved into or out of the view, so all rows not included here must be reloaded. */
   readonly isShifted?: boolean;
+  /** The same change in the thread that `selectThread` has named. */
+  readonly inThread?: ThreadUpdate;
+}
+
+export interface ThreadUpdate extends Pick<ConversationRows, 'rowCount' | 'rows'> {
+  readonly thread: MessageId;
+  /** This is the first update since the thread was selected, or the view was rebuilt. */
+  readonly isRenumbered: boolean;
+  readonly isShifted: boolean;
 }
 
 /** The selected group's events, as kind → payload. For other groups only the cards are updated. */
@@ -668,4 +677,6 @@ export type RendererEvent =
   | { readonly kind: 'app-changed'; readonly payload: AppView }
   /** A command from the native menu, which the renderer runs. */
   | { readonly kind: 'command-chosen'; readonly payload: UiCommand }
+  /** Something has happened in a group that is not selected. It is emitted once after each snapshot of that group. */
+  | { readonly kind: 'group-changed'; readonly group: GroupRef; readonly payload: null }
   | (GroupEvent & { readonly group: GroupRef });

@@ -29,7 +29,7 @@ import type { TapStorage } from '../taps.ts';
 import { err, ok, type Result } from '../util/result.ts';
 import { ARCHIVE_HITS_MAX, NO_ARCHIVE_HITS } from '../view/archive-hits.ts';
 import type { ListVersion } from '../view/query-results.ts';
-import { type RowIndex, type Row, type ThreadRows, UNREAD_MAX } from '../view/row.ts';
+import { type RowIndex, type Row, UNREAD_MAX } from '../view/row.ts';
 import type { SeqGap } from '../view/seq-gap.ts';
 import type { CallServers } from '../webrtc/call-servers.ts';
 import { callReport, type CallSession, type ScreenSource } from './calls.ts';
@@ -700,27 +700,23 @@ export const SAFETY_NUMBER_REQUESTS = {
 
 /** Reading the conversation; handled by main/groups/open-group/conversation-queries.ts. */
 export const QUERY_REQUESTS = {
-  /** Final rows from a row index on, by their indexes within `topic` or else within the view of all topics. */
+  /** Final rows from a row index on, by their indexes within `thread`, `topic` or else the view of all topics. */
   loadRows: groupRequest(
     'transient',
-    { from: positiveInteger, limit: integer(1, 500), topic: v.optional(topic) },
+    {
+      from: positiveInteger,
+      limit: integer(1, 500),
+      topic: v.optional(topic),
+      thread: v.optional(message),
+    },
     orEmpty<Row>,
   ),
   /** The newest final lists that are not closed, the newest first. `findMessages` has their rows. */
   getLists: groupRequest('transient', { limit: integer(1, 100) }, orEmpty<ListVersion>),
   /** The rows of these messages; messages that are not final are omitted. */
   findMessages: groupRequest('transient', { messages: listOf(message, 100) }, orEmpty<Row>),
-  /** See `ThreadQuery`. */
-  getThread: groupRequest(
-    'transient',
-    {
-      message,
-      from: v.optional(positiveInteger),
-      seq: v.optional(positiveInteger),
-      limit: integer(1, 500),
-    },
-    (): ThreadRows => ({ rowCount: 0, rows: [] }),
-  ),
+  /** Adds a thread's rows to the `rows-changed` events, beginning with its newest ones; null ends that. */
+  selectThread: groupRequest('transient', { thread: v.nullable(message) }, noResult),
   /** Null for a message that is not final. */
   getDetails: groupRequest('transient', { message }, orNull<MessageDetails>),
   /** Explains the entries in a range of sequence numbers between two rows; null while the group is not open. */
@@ -743,7 +739,7 @@ export const QUERY_REQUESTS = {
   /** The index of the row with this sequence number, or of the next row: not every entry has one. */
   findRowIndex: groupRequest(
     'transient',
-    { seq: positiveInteger, topic: v.optional(topic) },
+    { seq: positiveInteger, topic: v.optional(topic), thread: v.optional(message) },
     (): RowIndex => 1,
   ),
 };

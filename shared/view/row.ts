@@ -29,15 +29,30 @@ export interface ThreadPlace {
 }
 
 /** The rows of one topic, or of the view of all topics, which leaves out the muted ones. Neither has the answers that stay in their threads. */
-export type RowFilter = TopicId | { readonly muted: readonly TopicId[] };
+export type TopicFilter = TopicId | { readonly muted: readonly TopicId[] };
 
-export function passesFilter(
-  filter: RowFilter,
-  {
-    staysInThread,
-    topic,
-  }: { readonly topic?: TopicId | undefined; readonly staysInThread?: true | undefined },
-): boolean {
+/** A thread's first message, and then its answers. */
+export interface ThreadFilter {
+  readonly thread: MessageId;
+}
+
+/** The rows of a place. They are numbered within it. */
+export type RowFilter = TopicFilter | ThreadFilter;
+
+export function isThreadFilter(filter: RowFilter | undefined): filter is ThreadFilter {
+  return typeof filter === 'object' && 'thread' in filter;
+}
+
+interface FilteredRow {
+  readonly id?: MessageId | undefined;
+  readonly topic?: TopicId | undefined;
+  readonly threadRoot?: MessageId | undefined;
+  readonly staysInThread?: true | undefined;
+}
+
+export function passesFilter(filter: RowFilter, row: FilteredRow): boolean {
+  const { id, staysInThread, threadRoot, topic } = row;
+  if (isThreadFilter(filter)) return filter.thread === id || filter.thread === threadRoot;
   if (staysInThread) return false;
   return typeof filter === 'string' ? topic === filter : !filter.muted.includes(topic ?? '');
 }
@@ -149,18 +164,4 @@ export interface ProtocolSummary {
   readonly returnedVoters: readonly PeerKey[];
   /** Voters that dropped out within this summary. */
   readonly droppedVoters: readonly PeerKey[];
-}
-
-/** A part of a thread. Its rows are numbered within the thread, whose first message is row 1. */
-export interface ThreadRows {
-  readonly rowCount: number;
-  readonly rows: readonly Row[];
-}
-
-/** Asks for `limit` rows of a message's thread: from the row `from` on, or else from the answer with this `seq` on, or else the last ones. */
-export interface ThreadQuery {
-  readonly message: MessageId;
-  readonly from?: RowIndex | undefined;
-  readonly seq?: Seq | undefined;
-  readonly limit: number;
 }

@@ -4,7 +4,12 @@
  * already final, so that it never disappears from the screen.
  */
 import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
-import type { ConversationRows, ListNotice, RowsUpdate } from '../../../shared/ipc/contract.ts';
+import type {
+  ConversationRows,
+  DraftScope,
+  ListNotice,
+  RowsUpdate,
+} from '../../../shared/ipc/contract.ts';
 import type {
   Mention,
   MessageId,
@@ -273,9 +278,9 @@ export class Conversation {
     return this.#shown;
   }
 
-  /** The filter of a topic, or of the view of all topics. */
-  filterFor(topic?: TopicId): RowFilter {
-    return topic ?? { muted: this.#selected.muted };
+  /** The filter of a thread, of a topic, or of the view of all topics. */
+  filterFor({ thread, topic }: DraftScope = {}): RowFilter {
+    return thread === undefined ? (topic ?? { muted: this.#selected.muted }) : { thread };
   }
 
   /** Selects a topic, or all topics for null. Resolves when the change has been emitted. */
@@ -363,6 +368,7 @@ export class Conversation {
       unreadAfterSeq: this.unread.unreadAfterSeqIn(this.#shown.topic),
       ...(isShifted && { isShifted }),
       ...(elsewhere.length > 0 && { elsewhere }),
+      ...(update.thread && { inThread: update.thread }),
     });
     for (const notice of update.listNotices) this.#deps.listener.onListNotice(notice);
     if (isRenumbered || update.newestArchive !== this.#newestArchive) this.onArchivesChanged();

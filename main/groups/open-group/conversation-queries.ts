@@ -34,9 +34,9 @@ export class ConversationQueries {
     this.#deps = deps;
   }
 
-  loadRows({ from, limit, topic }: GroupArgs<'loadRows'>): Promise<ResponseTo<'loadRows'>> {
+  loadRows({ from, limit, ...place }: GroupArgs<'loadRows'>): Promise<ResponseTo<'loadRows'>> {
     const { conversation } = this.#deps;
-    return conversation.query({ kind: 'rows', from, limit, filter: conversation.filterFor(topic) });
+    return conversation.query({ kind: 'rows', from, limit, filter: conversation.filterFor(place) });
   }
 
   getLists({ limit }: GroupArgs<'getLists'>): Promise<ResponseTo<'getLists'>> {
@@ -47,8 +47,8 @@ export class ConversationQueries {
     return this.#deps.conversation.query({ kind: 'find', ids: messages });
   }
 
-  getThread(args: GroupArgs<'getThread'>): Promise<ResponseTo<'getThread'>> {
-    return this.#deps.conversation.query({ kind: 'thread', ...args });
+  selectThread({ thread }: GroupArgs<'selectThread'>): Promise<null> {
+    return this.#deps.conversation.query({ kind: 'show-thread', thread });
   }
 
   /** A message's attachment; null if it has none. */
@@ -103,9 +103,9 @@ export class ConversationQueries {
     return row?.seq === seq ? row : null;
   }
 
-  findRowIndex({ seq, topic }: GroupArgs<'findRowIndex'>): Promise<ResponseTo<'findRowIndex'>> {
+  findRowIndex({ seq, ...place }: GroupArgs<'findRowIndex'>): Promise<ResponseTo<'findRowIndex'>> {
     const { conversation } = this.#deps;
-    return conversation.query({ kind: 'rowIndex', seq, filter: conversation.filterFor(topic) });
+    return conversation.query({ kind: 'rowIndex', seq, filter: conversation.filterFor(place) });
   }
 
   /** An export source over the final messages and the pending ones. */

@@ -1,5 +1,5 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
-import { FLOOR } from '../../../shared/read-marks.ts';
+import { FLOOR, TOPICS_FLOOR } from '../../../shared/read-marks.ts';
 import { fakeSession } from '../testing/fake-session.ts';
 import { ReadReceiptSender } from './read-receipt-sender.ts';
 
@@ -17,5 +17,9 @@ test('continuous reading is throttled, and the last receipt has the final positi
   }
   vi.advanceTimersByTime(1_000);
   expect(sent.length).toBeLessThanOrEqual(8);
-  expect(sent.at(-1)).toEqual({ kind: 'read-receipt', seq: stored.readTo, topics: { [FLOOR]: 0 } });
+  expect(sent.at(-1)).toEqual({
+    kind: 'read-receipt',
+    seq: stored.readTo,
+    topics: { [TOPICS_FLOOR]: stored.readTo, [FLOOR]: 0 },
+  });
 });

@@ -81,9 +81,15 @@ function mergeRowChanges(first: RendererEvent, second: RendererEvent): RendererE
   if (before.skipped !== null || after.skipped !== null) return null;
   // The first change's rows have moved to other indexes.
   if (after.isShifted === true) return null;
+  const [early, late] = [before.inThread, after.inThread];
+  if (early?.thread !== late?.thread || late?.isShifted || late?.isRenumbered) return null;
   const rows = [...before.rows, ...after.rows];
   const projected = [...before.projected, ...after.projected];
-  return { ...second, payload: { ...before, ...after, rows, projected } };
+  const elsewhere = [...(before.elsewhere ?? []), ...(after.elsewhere ?? [])];
+  const inThread = early &&
+    late && { ...early, rowCount: late.rowCount, rows: [...early.rows, ...late.rows] };
+  const aside = { ...(elsewhere.length > 0 && { elsewhere }), ...(inThread && { inThread }) };
+  return { ...second, payload: { ...before, ...after, rows, projected, ...aside } };
 }
 
 function mergeTopicChanges(first: RendererEvent, second: RendererEvent): RendererEvent | null {

@@ -84,6 +84,8 @@ export class WindowController
   readonly #events: EventBatcher;
   /** Errors that came while their group was not on screen. */
   readonly #unseenErrors = new Map<GroupRef, PeerError>();
+  /** The groups of which the renderer has missed no event since their last snapshot. */
+  readonly #upToDate = new Set<GroupRef>();
   #selected: GroupRef | null;
   /** The app has selected a join of its own, and the user has selected nothing since. */
   #isSelectedUnasked = false;
@@ -193,6 +195,7 @@ export class WindowController
     this.#events.flush();
     const warning = this.#unseenErrors.get(ref) ?? null;
     this.#unseenErrors.delete(ref);
+    this.#upToDate.add(ref);
     const snapshot = this.peekSnapshot(ref);
     if (snapshot?.phase.kind === 'open') this.#onSnapshot();
     return snapshot === null ? null : { ...snapshot, warning };
@@ -311,6 +314,8 @@ export class WindowController
    */
   onGroupEvent(ref: GroupRef, event: GroupEvent): void {
     this.listings.onGroupEvent(event);
+    if (ref !== this.#selected && this.#upToDate.delete(ref))
+      this.#events.push({ kind: 'group-changed', group: ref, payload: null });
     if (event.kind === 'phase-changed' && event.payload.kind === 'open') this.#onOpened(ref);
     if (event.kind === 'error-reported' && !this.#isErrorShown(ref, event.payload)) {
       this.#unseenErrors.set(ref, event.payload);

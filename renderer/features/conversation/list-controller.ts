@@ -20,7 +20,7 @@ import { ListLayout, type Motion } from './list-layout.ts';
 const END_THRESHOLD = 48;
 
 /** Margin above the first missed message, px. It shows that there are earlier rows. */
-const MARGIN_ABOVE = 32;
+export const MARGIN_ABOVE = 32;
 
 /** The share of the viewport that Page Up and Page Down scroll, as in browsers. */
 const PAGE = 0.875;
@@ -41,6 +41,11 @@ export type ScrollTarget =
       /** The part to centre in a row that is taller than the viewport. */
       readonly partIn?: (slot: Element) => Range | undefined;
     };
+
+/** Where the user has left a list: at a row, or at its end when it had `total` rows. */
+export type LeftAt =
+  | Extract<ScrollTarget, { kind: 'row' }>
+  | { readonly kind: 'end'; readonly total: number };
 
 /** What React has rendered. */
 interface ListContent {
@@ -191,6 +196,11 @@ export class ListController {
     const anchor = this.#layout.anchor();
     if (this.#atEnd || anchor === undefined) return { kind: 'end' };
     return { kind: 'row', rowIndex: anchor.rowIndex, offsetTop: anchor.top - this.#layout.top };
+  }
+
+  leftAt(): LeftAt {
+    const position = this.position();
+    return position.kind === 'row' ? position : { kind: 'end', total: this.#content.total };
   }
 
   /** The list follows its end, but not past a missed message. Missed messages don't move it while the user types. */

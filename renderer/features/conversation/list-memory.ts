@@ -1,11 +1,11 @@
 /** What a window remembers of the message lists that it has shown. Not in the store, since nothing renders when it changes. */
 import type { ChatActions } from '../../store/chat-actions.ts';
 import { useActions } from '../../store/store-context.tsx';
-import type { ScrollTarget } from './list-controller.ts';
+import type { LeftAt } from './list-controller.ts';
 
 interface ListMemory {
-  /** By place, for the lists that the user has left above their end. */
-  readonly positions: Map<string, Extract<ScrollTarget, { kind: 'row' }>>;
+  /** By place. */
+  readonly positions: Map<string, LeftAt>;
   /** The ids of the expanded texts. A position may lie inside one. */
   readonly unfolded: Set<string>;
 }

@@ -29,13 +29,13 @@ interface MessageListProps {
 }
 
 /**
- * The list and its overlays. The list remounts when the row generation changes, which invalidates all its state. It also remounts when the
+ * The list and its overlays. The list remounts when its rows are renumbered, which invalidates all its state. It also remounts when the
  * first rows arrive, so that it opens at their end.
  */
 export function MessageList(props: MessageListProps) {
-  const rowGeneration = useChat((state) => state.conversation.rowGeneration);
+  const listId = useChat((state) => state.conversation.listId);
   const isEmpty = useChat((state) => totalRowCount(state.conversation) === 0);
-  return <VirtualMessageList key={`${rowGeneration} ${isEmpty}`} {...props} />;
+  return <VirtualMessageList key={`${listId} ${isEmpty}`} {...props} />;
 }
 
 function VirtualMessageList(props: MessageListProps) {

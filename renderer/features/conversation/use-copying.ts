@@ -10,7 +10,7 @@ import { concealmentOf } from '../../../shared/view/concealment.ts';
 import { useListener } from '../../hooks/use-listener.ts';
 import { isFormField } from '../../hooks/input-method.ts';
 import type { IpcRequests } from '../../store/requests.ts';
-import { type ConversationState, topicFilterOf } from '../../store/conversation/conversation.ts';
+import { type ConversationState, placeArgsOf } from '../../store/conversation/conversation.ts';
 import { totalRowCount, rowsBetween, withPendingChanges } from '../../store/conversation/rows.ts';
 import type { ShownRow, RowRange } from '../../store/conversation/rows.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -70,7 +70,7 @@ async function loadSpan(
   while (from + rows.length <= final) {
     const next = from + rows.length;
     const limit = Math.min(PAGE_SIZE, final - next + 1);
-    const loaded = await loadRows({ from: next, limit, ...topicFilterOf(conversation) });
+    const loaded = await loadRows({ from: next, limit, ...placeArgsOf(conversation) });
     for (const row of loaded) if (row.kind === 'text') length += row.text.length;
     if (loaded.length === 0 || length > COPIED_LENGTH_MAX) return null;
     rows.push(...loaded.map((row) => withPendingChanges(conversation, row)));

@@ -17,7 +17,13 @@ import { windowAfter, windowAt } from '../../store/conversation/row-window.ts';
 import { type RowRange, totalRowCount } from '../../store/conversation/rows.ts';
 import { useChat } from '../../store/store-context.tsx';
 import { activeQueryOf, firstMatchIn } from '../search/use-highlights.ts';
-import { ListController, type ScrollState, type ScrollTarget } from './list-controller.ts';
+import {
+  type LeftAt,
+  ListController,
+  MARGIN_ABOVE,
+  type ScrollState,
+  type ScrollTarget,
+} from './list-controller.ts';
 import { useListMemory } from './list-memory.ts';
 
 /** Number of rows to prefetch on each side of the row window. */
@@ -58,10 +64,10 @@ export function useList(source: ListSource): List {
   const { positions } = useListMemory();
   const group = useChat(({ app }) => app.selected);
   const [place] = useState(`${group} ${conversation.thread ?? conversation.topic}`);
-  const [start] = useState(() =>
+  const [start] = useState((): ScrollTarget | undefined =>
     opensAt === undefined
-      ? positions.get(place)
-      : ({ kind: 'row', rowIndex: opensAt, offsetTop: null } as const),
+      ? returnTargetOf(positions.get(place), missed, total)
+      : { kind: 'row', rowIndex: opensAt, offsetTop: null },
   );
   const [state, setState] = useState<ScrollState>({
     atEnd: start === undefined,
@@ -70,7 +76,7 @@ export function useList(source: ListSource): List {
   });
   const [range, setRange] = useRowWindow(
     conversation,
-    start?.rowIndex ?? missed ?? total,
+    start?.kind === 'row' ? start.rowIndex : ((start ? null : missed) ?? total),
     controller,
   );
 
@@ -85,8 +91,7 @@ export function useList(source: ListSource): List {
     // A list that remounts in place must find no position: its rows may be renumbered.
     positions.delete(place);
     return () => {
-      const position = controller.current?.position();
-      if (position?.kind === 'row') positions.set(place, position);
+      if (controller.current !== null) positions.set(place, controller.current.leftAt());
       controller.current?.close();
       controller.current = null;
     };
@@ -101,6 +106,19 @@ export function useList(source: ListSource): List {
 
   const leaveEnd = useCallback(() => controller.current?.leaveEnd(), []);
   return { ...state, scroller, controller, range, leaveEnd, request };
+}
+
+/** Undefined for the usual start. The view of all topics may have unread messages far above the end at which the user has left it. */
+function returnTargetOf(
+  left: LeftAt | undefined,
+  missed: RowIndex | null,
+  total: number,
+): ScrollTarget | undefined {
+  if (left?.kind !== 'end') return left;
+  if (missed === null || missed > left.total) return undefined;
+  return left.total < total
+    ? { kind: 'row', rowIndex: left.total + 1, offsetTop: MARGIN_ABOVE }
+    : left;
 }
 
 /** The row window and its setter. Each change of the conversation gives a new range. */

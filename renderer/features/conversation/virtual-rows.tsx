@@ -1,7 +1,7 @@
 /** Renders the message list's row window (row-window.ts) in normal flow, between the spacers that list-layout.ts sizes. */
 import { memo, useCallback, useLayoutEffect, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
-import type { MessageId, PersonKey } from '../../../shared/model.ts';
+import type { PersonKey } from '../../../shared/model.ts';
 import type { RowIndex } from '../../../shared/view/row.ts';
 import { concealmentOf } from '../../../shared/view/concealment.ts';
 import { type AlbumTile, SINGLE_TILE, tilesIn } from '../../store/conversation/albums.ts';
@@ -21,7 +21,6 @@ import { useChat } from '../../store/store-context.tsx';
 import { daysAfter } from '../../text/month.ts';
 import { ErrorBoundary } from '../../ui/error-boundary.tsx';
 import { foldText } from '../message-text/message-text.tsx';
-import { useMessage } from '../message-text/quote.tsx';
 import { activeQueryOf } from '../search/use-highlights.ts';
 import {
   RowErrorFallback,
@@ -137,7 +136,6 @@ const Slot = memo(function Slot(props: SlotProps) {
         if (animationName === 'sought') onHighlightEnd?.();
       }}
     >
-      {shown.thread !== undefined && row.kind === 'message' && <Referenced id={row.id} />}
       <ErrorBoundary
         fallback={<RowErrorFallback seq={row.kind === 'placeholder' ? null : row.seq} />}
       >
@@ -146,12 +144,6 @@ const Slot = memo(function Slot(props: SlotProps) {
     </div>
   );
 });
-
-/** Menus and the selection find their messages in the store, which has no rows of a thread. */
-function Referenced({ id }: { readonly id: MessageId }): null {
-  useMessage(id);
-  return null;
-}
 
 /** Row index of the briefly highlighted jump target; `fade` ends the highlight. */
 function useJumpHighlight(scrollRequest: ScrollRequest | null) {

@@ -139,7 +139,8 @@ function useMergedHits(result: SearchOutcome | null, limit: number) {
   const isSearching = result !== null;
   useEffect(() => {
     for (const id of isSearching ? idsWithPendingEdits(conversation) : [])
-      if (messageById({ conversation, referencedRows }, id) === undefined) ensureMessageLoaded(id);
+      if (messageById({ conversation, referencedRows, thread: null }, id) === undefined)
+        ensureMessageLoaded(id);
   }, [conversation, ensureMessageLoaded, isSearching, referencedRows]);
   return useMemo((): { readonly hits: readonly AnyHit[]; readonly isTruncated: boolean } => {
     if (result === null) return { hits: [], isTruncated: false };

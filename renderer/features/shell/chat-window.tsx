@@ -60,7 +60,7 @@ function ComposerWithDraft(props: ComponentProps<typeof Composer>) {
 }
 
 export function ChatWindow(props: {
-  /** Null from the tap that leads here until the snapshot arrives. */
+  /** Null from the tap that leads here until the snapshot arrives, unless the place is a recent one. */
   readonly phase: Extract<GroupPhase, { readonly kind: 'open' }> | null;
   readonly sides: Sidebars;
 }) {
@@ -78,7 +78,10 @@ export function ChatWindow(props: {
   const isListed = useChat(({ app }) => selectedGroup(app)?.isArchived !== true);
   const isSelecting = useChat((state) => state.selection !== null);
   const place = must(useChat(useShallow(shownPlace)), 'a conversation is on screen');
-  const isLoaded = useChat(({ destination }) => destination === null) && phase !== null;
+  const isLoaded =
+    useChat(
+      ({ conversation, destination }) => destination === null || conversation.isRecalled === true,
+    ) && phase !== null;
   const isWritable = useChat(isSelectedGroupWritable);
   const { hidesElections, showsProtocol } = useChat((state) => state.app.settings);
   const language = useLanguage();

@@ -175,7 +175,7 @@ test('a long thread opens at its end, and mounts only the rows near the viewport
   await panel.findByText('message 10');
   panel.getByText('Who has the key to the boathouse?');
   expect(panel.getAllByText(/^message \d+$/).length).toBeLessThan(100);
-  expect(Math.max(...asked(fake, 'getThread').map(({ limit }) => limit))).toBeLessThanOrEqual(250);
+  expect(Math.max(...asked(fake, 'loadRows').map(({ limit }) => limit))).toBeLessThanOrEqual(250);
 });
 
 test('Page Up in a thread’s field scrolls the thread, and not the conversation', async () => {

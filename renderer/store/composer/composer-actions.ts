@@ -7,7 +7,6 @@ import type { LinkPreview } from '../../../shared/record/link-preview.ts';
 import { joinLines } from '../../../shared/util/join-lines.ts';
 import { editTargetFor, isEditable, lastMessage } from '../conversation/references.ts';
 import type { ShownText } from '../conversation/rows.ts';
-import { aroundThread, threadConversationOf } from '../conversation/threads.ts';
 import type { Drafts } from './drafts.ts';
 import type { DraftAttachments } from '../files/draft-attachments.ts';
 import type { SendOrder } from '../files/send-order.ts';
@@ -49,9 +48,6 @@ interface ComposerDeps {
   readonly switcher: Pick<PlaceSwitcher, 'writeToPerson'>;
 }
 
-/** `editLast` looks among this many of a thread's newest answers. */
-const LAST_ANSWERS = 50;
-
 /** The message that a new one quotes. */
 export function replyToOf(target: DraftTarget | null): MessageId | null {
   return target?.kind === 'reply' ? target.message : null;
@@ -74,7 +70,7 @@ export function createComposerActions(deps: ComposerDeps): ComposerActions {
       else if (next.kind !== 'edit' || next.message !== edit.message)
         store.setFields({ dialog: { kind: 'discard-edit', place, next } });
     },
-    editLast: (place) => void editLast(deps, place),
+    editLast: (place) => editLast(deps, place),
     setAlsoSent: (place, isAlsoSent) => drafts.setAlsoSent(place, isAlsoSent),
     sendDraft: (place, text, preview = null) => sendDraft(deps, place, text, preview),
     saveEdit: (place, text) => saveEdit(deps, place, text),
@@ -87,18 +83,12 @@ export function createComposerActions(deps: ComposerDeps): ComposerActions {
   };
 }
 
-async function editLast({ drafts, requests, store }: ComposerDeps, place: Place): Promise<void> {
-  const { thread } = place;
-  const final = thread && (await requests.getThread({ message: thread, limit: LAST_ANSWERS }));
-  const { conversation, status } = store.getState();
+function editLast({ drafts, store }: ComposerDeps, place: Place): void {
+  const { conversation, status, thread } = store.getState();
   const isOwn = (message: ShownText): boolean =>
-    message.id !== thread && isEditable(status, message);
-  const shown =
-    thread && final
-      ? threadConversationOf(thread, final, aroundThread(store.getState()))
-      : conversation;
-  const last = lastMessage(shown, isOwn);
-  // The user may have begun to type meanwhile.
+    message.id !== place.thread && isEditable(status, message);
+  const shown = place.thread === undefined ? conversation : thread;
+  const last = shown && lastMessage(shown, isOwn);
   if (last && drafts.at(place).text === '') drafts.setTarget(place, editTargetFor(status, last));
 }
 

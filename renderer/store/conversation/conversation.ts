@@ -3,8 +3,8 @@
  * arrive in any order and more than once (snapshot, events, pages loaded while scrolling), so insertion is idempotent.
  * Memory is bounded: pages far from both the viewport and the end are evicted, and reloaded on demand.
  */
-import type { ConversationRows, RowsUpdate } from '../../../shared/ipc/contract.ts';
-import type { MessageId, TopicId } from '../../../shared/model.ts';
+import type { ConversationRows, DraftScope, RowsUpdate } from '../../../shared/ipc/contract.ts';
+import type { MessageId } from '../../../shared/model.ts';
 import {
   type FoldedPending,
   foldPending,
@@ -15,7 +15,7 @@ import {
   orderPending,
   type PendingOrder,
 } from '../../../shared/view/pending-order.ts';
-import { passesFilter, type RowIndex, type Row } from '../../../shared/view/row.ts';
+import { passesFilter, type RowFilter, type RowIndex, type Row } from '../../../shared/view/row.ts';
 import { mayLackMessages } from './history-gap.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 
@@ -34,6 +34,10 @@ export type RowPage = readonly (Row | undefined)[];
 export interface ConversationState extends Omit<ConversationRows, 'rows'> {
   /** The first message, if this is a thread. */
   readonly thread?: MessageId;
+  /** The list remounts when this changes. It is the `rowGeneration` with which these rows were first loaded. */
+  readonly listId: number;
+  /** The rows are those of an earlier visit (recent-places.ts), and the main process has yet to confirm them. */
+  readonly isRecalled?: true;
   readonly pages: ReadonlyMap<number, RowPage>;
   /** Latest timestamp in each page, including evicted pages. */
   readonly latestTimeByPage: ReadonlyMap<number, number>;
@@ -54,6 +58,7 @@ export interface ConversationState extends Omit<ConversationRows, 'rows'> {
 
 export const EMPTY_CONVERSATION: ConversationState = {
   rowGeneration: 0,
+  listId: 0,
   seq: 0,
   rowCount: 0,
   protocolEventsAfter: null,
@@ -73,15 +78,18 @@ export function conversationFromSnapshot(
   pending: readonly PendingMessage[],
   order = BY_POSITION,
 ): ConversationState {
-  const empty = { ...EMPTY_CONVERSATION, ...view, order, viewport: view.rowCount };
+  const { rowCount: viewport, rowGeneration: listId } = view;
+  const empty = { ...EMPTY_CONVERSATION, ...view, listId, order, viewport };
   return withRows(withPendingReplaced(empty, pending), rows);
 }
 
-/** The topic argument that makes a row request use this conversation's row indexes. */
-export function topicFilterOf({ topic }: Pick<ConversationState, 'topic'>): {
-  readonly topic?: TopicId;
-} {
-  return topic === undefined ? {} : { topic };
+/** The arguments that make a row request use this conversation's row indexes. */
+export function placeArgsOf({ thread, topic }: ConversationState): DraftScope {
+  return { ...(thread !== undefined && { thread }), ...(topic !== undefined && { topic }) };
+}
+
+export function rowFilterOf({ muted = [], thread, topic }: ConversationState): RowFilter {
+  return thread === undefined ? (topic ?? { muted }) : { thread };
 }
 
 /** The index of the page that holds a row. */
@@ -196,12 +204,12 @@ function withPendingReplaced(
   pending: readonly PendingMessage[],
 ): ConversationState {
   const all = foldPending(pending);
-  const { muted = [], topic, unfitRoots } = conversation;
+  const { topic, unfitRoots } = conversation;
   const missing = new Set(unfitRoots);
   for (const { id } of missing.size > 0 ? all.rows : []) missing.delete(id);
   const isShown = (row: PendingMessageRow): boolean =>
     passesFilter(
-      topic ?? { muted },
+      rowFilterOf(conversation),
       missing.has(row.threadRoot ?? '') ? { topic: row.topic } : row,
     );
   const rows = all.rows.filter(isShown);

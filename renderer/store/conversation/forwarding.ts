@@ -5,8 +5,8 @@ import type { RowIndex } from '../../../shared/view/row.ts';
 import { joinsAlbum } from './albums.ts';
 import type { IpcRequests } from '../requests.ts';
 import type { ChatState, ForwardedMessage } from '../chat-state.ts';
-import { finalRowAt, PAGE_SIZE, pageOf, topicFilterOf, withRows } from './conversation.ts';
-import { forwardDialogFor, rowIndexOf } from './references.ts';
+import { finalRowAt, PAGE_SIZE, pageOf, placeArgsOf, withRows } from './conversation.ts';
+import { forwardDialogFor, listWith, rowIndexOf } from './references.ts';
 import { isText, rowAt, totalRowCount, type ShownRow, type ShownText } from './rows.ts';
 import type { StateStore } from '../state-store.ts';
 import type { TapJournal } from '../tap-journal.ts';
@@ -28,9 +28,10 @@ export function createForwarding(
 ): ForwardingActions {
   return {
     async forwardMessage(message) {
-      const { app, conversation, status } = store.getState();
+      const { app, status } = store.getState();
+      const shown = listWith(store.getState(), message.id);
       const isPicture = message.content.file?.media === 'picture';
-      const messages = isPicture ? await albumOf(message, conversation, requests) : [message];
+      const messages = isPicture ? await albumOf(message, shown, requests) : [message];
       if (store.getState().app.selected === app.selected)
         store.setFields({ dialog: forwardDialogFor(messages, status) });
     },
@@ -67,7 +68,7 @@ async function albumOf(
   async function load(rowIndex: RowIndex): Promise<ShownRow> {
     if (rowIndex <= conversation.rowCount && finalRowAt(conversation, rowIndex) === undefined) {
       const from = pageOf(rowIndex) * PAGE_SIZE + 1;
-      const rows = await loadRows({ from, limit: PAGE_SIZE, ...topicFilterOf(conversation) });
+      const rows = await loadRows({ from, limit: PAGE_SIZE, ...placeArgsOf(conversation) });
       conversation = withRows({ ...conversation, viewport: rowIndex }, rows);
     }
     return rowAt(conversation, rowIndex);

@@ -1,7 +1,7 @@
 /** Tests of which members are reported to have stored a message. */
 import { expect, test } from 'vitest';
 import { keyOf, peer, snapshot, status } from '../../testing/samples.ts';
-import { holdersOf } from './holders.ts';
+import { holdersOf, readersOf } from './holders.ts';
 
 const [ann, ben, chiara] = [keyOf(1), keyOf(2), keyOf(3)];
 const presence = { ...snapshot().presence, lastSeen: {} };
@@ -56,4 +56,19 @@ test('a removed member is not listed as lacking a message', () => {
     status: status({ members, peers: [] }),
   };
   expect(holdersOf(state, { author: ann, seq: 7 }).lacking).toEqual([]);
+});
+
+test('a message that was read while pending stays read when it becomes final in a topic', () => {
+  const topic = 'a'.repeat(16);
+  const read = {
+    ...presence,
+    lastSeen: { [ben]: { at: 1, storedTo: 9, confirmedTo: 9 } },
+    readReceipts: { [ben]: 2 },
+    readIn: { [ben]: { ['f'.repeat(16)]: 0, ['b'.repeat(16)]: 6 } },
+    readOwnTo: { [ben]: 'm9' },
+  };
+  const state = { deliveries: [], presence: read, status: status({ topics: [{ id: topic }] }) };
+  expect(readersOf(state, { author: ann, id: 'm7', seq: 7, topic })).toEqual([ben]);
+  // Ben had this one as final, and has not opened its topic.
+  expect(readersOf(state, { author: ann, id: 'm5', seq: 5, topic })).toEqual([]);
 });

@@ -106,9 +106,11 @@ export function readersOf(
     ? holdersOf({ deliveries, presence, status }, { author, id, seq }).storedBy
     : [];
   // Ids sort by time, so a receipt for `last` also covers the lower ids that the reader has. One from another device, or from before a restore, may be late.
-  // A final message may be unread in another topic.
+  // A message that was final at the reader already may be unread in another topic, so only the marks tell of it.
+  const seenTo = (key: string): number =>
+    Math.max(presence.readReceipts[key] ?? 0, ...Object.values(presence.readIn?.[key] ?? {}));
   const coversLower = (key: string): boolean =>
-    storedBy.includes(key) && (seq === null || status?.topics?.[0] === undefined);
+    storedBy.includes(key) && (seq ?? Infinity) > seenTo(key);
   const readersByMessageId = marks.flatMap(([key, last]) =>
     id === last || (id < last && coversLower(key)) ? personOf(key, status?.members ?? []) : [],
   );

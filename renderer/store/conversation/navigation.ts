@@ -8,7 +8,7 @@ import type { DialogState } from '../chat-state.ts';
 import type { PlaceActions } from '../composer/place-switcher.ts';
 import { ignoreFailure } from '../requests.ts';
 import type { StateStore } from '../state-store.ts';
-import { topicFilterOf } from './conversation.ts';
+import { placeArgsOf } from './conversation.ts';
 import { hasLoadedSeq, messageById, rowIndexOf } from './references.ts';
 
 /** A final or a pending message. */
@@ -35,16 +35,35 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
     return store.waitFor(({ destination }) => destination === null);
   }
 
+  /** A thread opens only once the row is known, because its end would count as read once it is shown. A pending answer is near the end. */
+  async function goToAnswer(
+    group: GroupRef,
+    thread: MessageId,
+    { id = '', seq }: Target,
+    isSuperseded: () => boolean,
+  ): Promise<void> {
+    if (seq === null) {
+      store.setFields({ threadRoot: thread });
+      await store.waitFor((state) => state.thread !== null || state.threadRoot !== thread);
+    }
+    const shown = store.getState().thread;
+    const rowIndex =
+      seq === null
+        ? shown && rowIndexOf(shown, id)
+        : await bridge.findRowIndex({ group, seq, thread });
+    if (rowIndex === null || isSuperseded()) return;
+    const threadScrollRequest = { kind: 'row', rowIndex, keepsReturnPosition: false } as const;
+    store.setFields({ threadRoot: thread, threadScrollRequest });
+  }
+
   /** Leaves the view on screen unless the row is known to be in it. A muted topic's row is shown in that topic, any other among all topics. */
   async function goTo(target: Target, keepsReturnPosition: boolean): Promise<void> {
     const group = selected();
     if (group === null) return;
     const isSuperseded = beginJump(group);
     const { id, seq, staysInThread, threadRoot, topic } = target;
-    if (staysInThread) {
-      if (id && threadRoot) store.setFields({ threadRoot, soughtAnswer: { id, seq } });
-      return;
-    }
+    if (staysInThread && threadRoot) return goToAnswer(group, threadRoot, target, isSuperseded);
+    if (staysInThread) return;
     const { conversation, topicUnread } = store.getState();
     const isLoaded = seq !== null && hasLoadedSeq(conversation, seq);
     const wanted = topic !== undefined && topic in topicUnread.muted ? topic : null;
@@ -60,7 +79,7 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
       seq === null
         ? rowIndexOf(shown, id ?? '')
         : Math.min(
-            await bridge.findRowIndex({ group, seq, ...topicFilterOf(shown) }),
+            await bridge.findRowIndex({ group, seq, ...placeArgsOf(shown) }),
             store.getState().conversation.rowCount,
           );
     if (rowIndex !== null && !isSuperseded()) scrollToRow(rowIndex, keepsReturnPosition);
@@ -129,7 +148,7 @@ function createPanelActions(store: StateStore) {
     openThread: (threadRoot) =>
       store.setFields({
         threadRoot,
-        soughtAnswer: null,
+        threadScrollRequest: null,
         ...(threadRoot !== null && { searchRequest: null, highlightedQuery: '' }),
       }),
     endSearch: () => store.setFields({ searchRequest: null, highlightedQuery: '' }),

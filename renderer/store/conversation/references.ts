@@ -52,16 +52,26 @@ export function hasLoadedSeq({ pages }: ConversationState, seq: Seq): boolean {
   return [...pages.values()].some((page) => page.some((row) => row?.seq === seq));
 }
 
+type Lists = Pick<ChatState, 'conversation' | 'thread'>;
+
+/** The list that has a message among its rows: the conversation, unless only the open thread has. */
+export function listWith({ conversation, thread }: Lists, id: MessageId): ConversationState {
+  const isOnlyInThread =
+    thread !== null && rowIndexOf(thread, id) !== null && rowIndexOf(conversation, id) === null;
+  return isOnlyInThread ? thread : conversation;
+}
+
 /** A message by its id; null if this peer lacks it, undefined if it has not been fetched yet. */
 export function messageById(
-  { conversation, referencedRows }: Pick<ChatState, 'conversation' | 'referencedRows'>,
+  { conversation, referencedRows, thread }: Lists & Pick<ChatState, 'referencedRows'>,
   id: MessageId,
 ): ShownMessage | null | undefined {
   const pending = pendingIndexOf(conversation, id);
   if (pending !== null) return messageOf(rowAt(conversation, pending));
   const elsewhere = conversation.pendingElsewhere.get(id);
   if (elsewhere !== undefined) return shownPending(elsewhere);
-  const row = loadedRow(conversation, id) ?? referencedRows.get(id);
+  const row =
+    loadedRow(conversation, id) ?? (thread && loadedRow(thread, id)) ?? referencedRows.get(id);
   return row === undefined || row === null ? row : messageOf(withPendingChanges(conversation, row));
 }
 
@@ -78,11 +88,12 @@ export function pendingIndexOf(conversation: ConversationState, id: MessageId): 
 
 /** The nearest picture or video among the loaded rows, above the message (`step` -1) or below it (1); null if there is none nearby. */
 export function adjacentPicture(
-  { app, conversation }: Pick<ChatState, 'app' | 'conversation'>,
+  state: Lists & Pick<ChatState, 'app'>,
   id: MessageId,
   step: -1 | 1,
 ): MessageId | null {
-  const blocks = selectBlocks({ app });
+  const blocks = selectBlocks(state);
+  const conversation = listWith(state, id);
   const from = rowIndexOf(conversation, id);
   if (from === null) return null;
   const last = totalRowCount(conversation);
@@ -97,10 +108,8 @@ export function adjacentPicture(
 }
 
 /** The voice message directly above another one; null if that row is something else. */
-export function voiceAbove(
-  { conversation }: Pick<ChatState, 'conversation'>,
-  id: MessageId,
-): MessageId | null {
+export function voiceAbove(lists: Lists, id: MessageId): MessageId | null {
+  const conversation = listWith(lists, id);
   const rowIndex = rowIndexOf(conversation, id) ?? 1;
   const row = rowIndex > 1 ? rowAt(conversation, rowIndex - 1) : null;
   if (row === null || !isText(row) || row.content.file === undefined) return null;

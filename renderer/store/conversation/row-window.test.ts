@@ -51,7 +51,7 @@ test.each([-200, 200])(
     for (let top = 22_000; top > 0 && top < 44 * TOTAL - HEIGHT; top += step) {
       expect(showsSpacer(geometry(range, top))).toBe(false);
       range = nextWindow(geometry(range, top), MARGINS.scrolling);
-      expect(range.to - range.from).toBeLessThan(80);
+      expect(range.to - range.from).toBeLessThan(75);
     }
   },
 );

@@ -25,7 +25,7 @@ const BATCH_MAX = 12;
 const IDLE_BATCH_MAX = 6;
 
 /** How far the window reaches beyond each edge of the viewport, in viewport heights. */
-export const MARGINS = { none: 0, least: 0.25, scrolling: 2, idle: 3 } as const;
+export const MARGINS = { none: 0, least: 0.25, scrolling: 1.75, idle: 3 } as const;
 
 /** Limits a margin whose rows are low or hidden. */
 const MARGIN_ROWS_MAX = 60;

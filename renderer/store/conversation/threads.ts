@@ -1,9 +1,11 @@
-/** Adds pending records to the threads that the view reports. Pure. */
+/** The open thread as a conversation of its own, and the pending answers that a message's thread counts. Pure. */
+import type { RowsUpdate } from '../../../shared/ipc/contract.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
-import { REPLIERS_MAX, type RowIndex, type ThreadRows } from '../../../shared/view/row.ts';
+import { REPLIERS_MAX, type RowIndex } from '../../../shared/view/row.ts';
 import type { FoldedPending } from '../../../shared/view/fold-pending.ts';
 import type { ChatState } from '../chat-state.ts';
 import { type ConversationState, EMPTY_CONVERSATION, withRows } from './conversation.ts';
+import { recallPlace, recentPlacesWith, reconciled } from './recent-places.ts';
 import { rowAt, type ShownMessage } from './rows.ts';
 
 const authorsCache = new WeakMap<FoldedPending, ReadonlyMap<MessageId, readonly PersonKey[]>>();
@@ -47,32 +49,55 @@ export function hasUnreadAnswers({ app }: ChatState, root: MessageId): boolean {
   );
 }
 
-type AroundThread = Pick<
-  ConversationState,
-  'foldedPending' | 'pendingElsewhere' | 'rowGeneration' | 'seq'
->;
-
-/** The parts of the conversation with which a thread may change. Scrolling changes none of them. */
-export function aroundThread({ conversation }: ChatState): AroundThread {
-  const { foldedPending, pendingElsewhere, rowGeneration, seq } = conversation;
-  return { foldedPending, pendingElsewhere, rowGeneration, seq };
+/** The open thread after a change of the final rows. */
+export function threadAfter(
+  { thread, threadRoot }: ChatState,
+  { inThread, seq }: RowsUpdate,
+): ChatState['thread'] {
+  if (inThread?.thread !== threadRoot) return thread;
+  const { isRenumbered, isShifted, rowCount, rows } = inThread;
+  if (thread !== null && !isRenumbered && !isShifted)
+    return thread.isRecalled ? thread : withRows({ ...thread, rowCount, seq }, rows);
+  const empty = { ...EMPTY_CONVERSATION, thread: threadRoot, rowCount, seq, viewport: rowCount };
+  return reconciled(thread ?? empty, withRows(empty, rows));
 }
 
-/** A thread as a conversation of its own: the final rows that were loaded, and below them its pending messages. */
-export function threadConversationOf(
-  root: MessageId,
-  { rowCount, rows }: ThreadRows,
-  { foldedPending: all, pendingElsewhere, ...view }: AroundThread,
+/** Makes the thread of `after` follow its root, and show the conversation's pending messages that belong to it. */
+export function withThreadFollowing(before: ChatState, after: ChatState): ChatState {
+  const { app, conversation, threadRoot } = after;
+  let next = after;
+  if (threadRoot !== before.threadRoot) {
+    const place =
+      threadRoot === null || app.selected === null
+        ? null
+        : { group: app.selected, thread: threadRoot };
+    const thread = (place && recallPlace(after, place)?.conversation) ?? null;
+    // A snapshot or a new phase may have changed the thread that it closes.
+    const isCurrent = after.phase === before.phase || after.destination !== null;
+    const left = isCurrent && before.thread?.isRecalled !== true ? before.thread : null;
+    next = { ...after, thread, recentPlaces: recentPlacesWith(after.recentPlaces, before, left) };
+  }
+  const isSame =
+    next.thread === before.thread &&
+    conversation.foldedPending === before.conversation.foldedPending;
+  return next.thread === null || isSame
+    ? next
+    : { ...next, thread: withPendingOf(conversation, next.thread) };
+}
+
+function withPendingOf(
+  { foldedPending: all, pendingElsewhere }: ConversationState,
+  thread: ConversationState,
 ): ConversationState {
   const { changes, replies } = all;
-  const pendingRoot = pendingElsewhere.get(root) ?? all.rows.find(({ id }) => id === root);
-  const final = new Set(rows.map(({ id }) => id));
-  const pending = [
-    ...(pendingRoot === undefined ? [] : [pendingRoot]),
-    ...replies.filter(({ threadRoot }) => threadRoot === root),
-  ].filter(({ id }) => !final.has(id));
-  const foldedPending = { ...EMPTY_CONVERSATION.foldedPending, changes, replies, rows: pending };
-  return withRows({ ...EMPTY_CONVERSATION, ...view, foldedPending, rowCount, thread: root }, rows);
+  const root =
+    pendingElsewhere.get(thread.thread ?? '') ?? all.rows.find(({ id }) => id === thread.thread);
+  const answers = replies.filter(({ threadRoot }) => threadRoot === thread.thread);
+  const rows = root === undefined ? answers : [root, ...answers];
+  return {
+    ...thread,
+    foldedPending: { ...EMPTY_CONVERSATION.foldedPending, changes, replies, rows },
+  };
 }
 
 /** The loaded messages that end with the row at `last`, as far back as none is missing. */
