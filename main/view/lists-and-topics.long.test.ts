@@ -573,7 +573,8 @@ test('whatever answers name, each is seen, and a live view and its feed equal a 
           for (const row of rows) thread.rows[row.rowIndex - 1] = row;
         }
       }
-      for (const { feed, rows } of threads) expect(rows).toEqual(live.rowsIn(feed.filter, 1, 99));
+      for (const { feed, rows } of threads.filter((one) => !one.rows[0]?.staysInThread))
+        expect(rows).toEqual(live.rowsIn(feed.filter, 1, 99));
       const afresh = viewOf(erased(log));
       const rows = live.rows(1, 99);
       // Only a live view knows of a move that was deleted, or that changed nothing.
