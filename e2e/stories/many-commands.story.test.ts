@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { decodeRecord } from '../../shared/record/record.ts';
 import { DAY_MS } from '../../shared/util/durations.ts';
+import { submit } from '../../main/peer/commands/prepared.ts';
 import { FileImport } from '../../main/peer/files/import.ts';
 import { RecordVerifier } from '../../main/peer/record/verification.ts';
 import { temporaryFolder, until } from '../../main/peer/testing/peers.ts';
@@ -69,6 +70,37 @@ test('each command sees what those before it have done', async () => {
   await until(() => expect(secrets.flatMap((text) => group.holdersOf(text))).toEqual([]));
   const { options } = await group.peer(2).ask({ cmd: 'result', message: poll });
   expect(options.map(({ seated }) => seated.length)).toEqual([0, 1]);
+});
+
+test('commands that read the disk together keep their order, however long each one reads', async () => {
+  const group = await HeadlessGroup.of([1]);
+  const [first, second] = [await group.commit(1, 'First'), await group.commit(1, 'Second')];
+  // A reply to a message that has not arrived yet needs the fewest reads.
+  const unknown = 'ffffffff-ffff-7fff-bfff-ffffffffffff';
+  const replies = [first, second, unknown, first, unknown];
+  await atOnce(
+    group.peer(1),
+    replies.map((re, n) => ({ cmd: 'send', text: `Reply ${n}`, re })),
+  );
+  expect((await group.agreedTexts()).slice(2)).toEqual(replies.map((_, n) => `Reply ${n}`));
+});
+
+test('an edit deletes the preview that is queued right before it, if it drops the address', async () => {
+  const group = await HeadlessGroup.of([1]);
+  const message = await group.commit(1, 'See https://example.org');
+  const { messages } = group.peer(1).peer;
+  const preview = {
+    address: 'https://example.org',
+    site: '',
+    title: 'a-secret-title',
+    picture: new Uint8Array(0),
+  };
+  const both = [
+    await messages.prepareLinkPreview({ message, preview }),
+    await messages.prepareEdit({ message, text: 'Never mind' }),
+  ];
+  expect(await Promise.all(both.map(submit))).toMatchObject([{ ok: true }, { ok: true }]);
+  await until(() => expect(group.holdersOf('a-secret-title')).toEqual([]));
 });
 
 function fileOf(bytes: number): string {

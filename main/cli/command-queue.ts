@@ -1,10 +1,13 @@
 /**
  * Keeps the commands of a headless peer in the order in which they have come, from standard input, hooks and the control socket alike:
- * a command starts once the record of the one before it has its place in the outbox, or was refused.
+ * a command starts once the record of the one before it has its place in the outbox, or was refused. Commands of one batch read the disk at once.
  */
 
 /** The number of waiting commands at which no more input is read. */
 const WAITING_MAX = 1_024;
+
+/** The number of commands that read the disk at once. */
+const BATCH_MAX = 256;
 
 /** Returns a promise if later commands must wait for it. */
 type Step = () => Promise<unknown> | null;
@@ -15,6 +18,9 @@ export class CommandQueue {
   #waitingCount = 0;
   readonly #waitingQueries = new Set<Step>();
   #isCopying = false;
+  /** The last step in the queue, if it is a batch that has not started. */
+  #openBatch: { readonly kind: unknown; readonly steps: Step[] } | null = null;
+  #lastPrepared: Promise<unknown> = Promise.resolve();
 
   get isIdle(): boolean {
     return this.#last === null;
@@ -27,6 +33,7 @@ export class CommandQueue {
 
   /** Runs `step` synchronously if the queue is idle, and otherwise after all earlier steps. */
   enqueue(step: Step): void {
+    this.#openBatch = null;
     const task = this.#last === null ? step() : this.#last.then(step);
     if (task === null) return;
     this.#last = task;
@@ -35,6 +42,31 @@ export class CommandQueue {
       this.#waitingCount -= 1;
       if (this.#last === task) this.#last = null;
     });
+  }
+
+  /**
+   * Like {@link enqueue}, but adjacent steps of one kind start together, and so share a signature and an fsync. One at a time, each step's
+   * reads would wait for the fsync of the record before it. A step must pass its reads through {@link inOrder}.
+   */
+  enqueueBatched(kind: unknown, step: Step): void {
+    if (this.isIdle) return this.enqueue(step);
+    const open = this.#openBatch;
+    const joins = open !== null && open.kind === kind && open.steps.length < BATCH_MAX;
+    const batch = joins ? open : { kind, steps: [] };
+    batch.steps.push(step);
+    // The first turn of a batch runs all its steps. The later turns are empty, and only count as waiting.
+    this.enqueue(() => {
+      if (this.#openBatch === batch) this.#openBatch = null;
+      return Promise.all(batch.steps.splice(0).map(async (one) => one()));
+    });
+    this.#openBatch = batch;
+  }
+
+  /** Resolves with the result of a command's reads, but not before the earlier commands of its batch have got theirs. */
+  inOrder<Value>(preparing: Promise<Value>): Promise<Value> {
+    const prepared = Promise.all([preparing, this.#lastPrepared]).then(([value]) => value);
+    this.#lastPrepared = prepared;
+    return prepared;
   }
 
   /** Like {@link enqueue}, for a command that writes no record. It waits only until a file is copied, and so may overtake from there on. */
@@ -49,17 +81,13 @@ export class CommandQueue {
     this.enqueue(start);
   }
 
-  /** Runs a command in its turn. Later ones wait until it has ended, or else until the synchronous code that calls `onQueued` has. */
-  run<Value>(command: (onQueued: () => void) => Value | Promise<Value>): Promise<Value> {
+  /** Runs a command in its turn. If it returns a promise, later commands wait for that. */
+  run<Value>(command: () => Value | Promise<Value>): Promise<Value> {
     return new Promise((resolve) => {
       this.enqueue(() => {
-        let onQueued = (): void => undefined;
-        const queued = new Promise<void>((release) => (onQueued = release));
-        const outcome = command(onQueued);
+        const outcome = command();
         resolve(outcome);
-        if (!(outcome instanceof Promise)) return null;
-        outcome.then(onQueued, onQueued);
-        return queued;
+        return outcome instanceof Promise ? outcome.catch(() => undefined) : null;
       });
     });
   }

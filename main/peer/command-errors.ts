@@ -1,5 +1,5 @@
 /** The errors with which commands are rejected. */
-import type { PeerError, RejectionReason, SendOutcome } from '../../shared/model.ts';
+import type { PeerError, RejectionReason } from '../../shared/model.ts';
 import { err } from '../../shared/util/result.ts';
 
 /** The rejection for a request that arrives while the peer is closing. */
@@ -30,6 +30,6 @@ export const MEMBERS_UNCONFIRMED = badCommand(
   'the history here was damaged: wait until a member has given it back, or an admin has confirmed the members',
 );
 
-export function onlyAdminsCan(action: string): SendOutcome {
+export function onlyAdminsCan(action: string): Rejected {
   return badCommand('not-admin', `only admins can ${action}`);
 }

@@ -108,7 +108,7 @@ function fakePeer(shown: JsonInterface): Peer {
     messages: {
       enqueueText: accept,
       threadOf: () => Promise.resolve({}),
-      deleteMessage: act,
+      prepareDeletion: async () => ok(act),
       hideMessage: act,
       isOwn: () => true,
     },
@@ -121,6 +121,7 @@ function fakePeer(shown: JsonInterface): Peer {
     confirmation: { confirmMembers: async () => ok(null), acceptMembers: async () => ok(null) },
     rulingsFrom: () => NO_RULINGS,
     history: {
+      mayStillArrive: () => false,
       find: () => Promise.resolve({ author }),
       entries: (from: number, limit: number) =>
         Promise.resolve(

@@ -88,11 +88,11 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
       return Promise.resolve(ok(''));
     };
   const messages = {
-    editMessage: say('edit'),
+    prepareEdit: async (asked) => ok(() => say('edit')(asked)),
     enqueueText: say('send'),
     threadOf: async (id) => (id === idOf(2) ? { thread: idOf(1), topic: 'trip' } : {}),
     react: say('react'),
-    deleteMessage: say('delete'),
+    prepareDeletion: async (asked) => ok(() => say('delete')(asked)),
     isOwn: ({ author }) => author === keyOf(1),
   };
   const lookedUp: string[] = [];
@@ -104,9 +104,8 @@ function driven(): { readonly machine: JsonInterface; readonly told: unknown[] }
         lookedUp.push(id);
         return [messageOf(1, 1), messageOf(2, 2)].find((one) => one.id === id) ?? null;
       },
-      // Message 9 arrives while the disk is read for its command, after the read ahead.
-      mayStillArrive: (id: string) =>
-        id === idOf(9) && lookedUp.filter((one) => one === id).length < 2,
+      // Message 9 arrives while the disk is read for its command.
+      mayStillArrive: (id: string) => id === idOf(9) && !lookedUp.includes(id),
     },
   } as unknown as Peer;
   const output = {

@@ -8,15 +8,13 @@ import { CommandQueue } from '../command-queue.ts';
 import type { BufferedStdout } from '../output.ts';
 import type { HeadlessActions, HeadlessInterface, ShownEvent } from '../user-interface.ts';
 import type { CommandFields } from './commands/command.ts';
-import { jsonCommands, QUERIES } from './commands/index.ts';
+import { isBatched, jsonCommands, QUERIES } from './commands/index.ts';
 import { type CommandOutcome, JsonEventWriter } from './event-writer.ts';
 import { type CorrelationId, correlationIdOf } from './correlation-id.ts';
-import { isMessageIdField } from './commands/fields.ts';
 
 export class JsonInterface extends JsonEventWriter implements HeadlessInterface {
   readonly #queue: CommandQueue;
-  /** A run of commands of one name may overlap. Any other command waits until they are answered. */
-  #run: { readonly cmd: unknown; readonly answered: Promise<void> } | null = null;
+  #lastAnswer: Promise<void> = Promise.resolve();
   #hasJoined = false;
 
   constructor(
@@ -37,13 +35,12 @@ export class JsonInterface extends JsonEventWriter implements HeadlessInterface 
   handleLine(line: string): void {
     if (line.trim() === '') return;
     const fields = parseObject(line);
-    // The lookups of all waiting commands go to the disk together, and the store remembers them.
-    const target = fields?.['message'] ?? fields?.['re'];
-    if (isMessageIdField(target)) void this.headless.peer()?.history.find(target);
     const cmd = fields?.['cmd'];
     // A file waits for the join, which may never come.
     const isQuery = QUERIES.has(cmd) || (cmd === 'quit' && !this.#hasJoined);
     if (isQuery) this.#queue.enqueueQuery(() => this.#dispatch(fields));
+    else if (fields !== null && isBatched(fields))
+      this.#queue.enqueueBatched(cmd, () => this.#dispatch(fields));
     else this.#queue.enqueue(() => this.#dispatch(fields));
   }
 
@@ -55,19 +52,16 @@ export class JsonInterface extends JsonEventWriter implements HeadlessInterface 
     return this.#queue.backlog();
   }
 
-  answerInRun(cmd: unknown, outcome: Promise<CommandOutcome>, correlationId: CorrelationId): void {
-    const inOrder = this.#run?.answered.then(() => outcome) ?? outcome;
-    this.#run = { cmd, answered: this.answerLater(inOrder, correlationId) };
+  answerInOrder(outcome: Promise<CommandOutcome>, correlationId: CorrelationId): Promise<void> {
+    this.#lastAnswer = this.answerLater(
+      this.#lastAnswer.then(() => outcome),
+      correlationId,
+    );
+    return this.#lastAnswer;
   }
 
   /** Returns a promise if later commands must wait for this one. */
   #dispatch(fields: CommandFields | null): Promise<void> | null {
-    const run = this.#run;
-    if (run !== null && fields?.['cmd'] !== run.cmd)
-      return run.answered.then(() => {
-        if (this.#run === run) this.#run = null;
-        return this.#dispatch(fields) ?? undefined;
-      });
     if (fields === null) {
       this.reject('unreadable-line', 'not a JSON object', undefined);
       return null;

@@ -31,7 +31,7 @@ export class ProgramHost {
   /** The one queue of this process, which the commands on standard input share. */
   readonly queue = new CommandQueue();
   readonly handlers: Pick<ControlHandlers, ProgramRequest> = {
-    send: (request) => this.#inTurn((peer, onQueued) => this.#send(peer, request, onQueued)),
+    send: (request) => this.#send(request),
     delivered: (message) => this.#withPeer(async (peer) => ok(await peer.hasLeft(message))),
     hooks: () => ok(this.#listedHooks()),
     addhook: (request) => this.#inTurn((peer) => this.#addHook(peer, request)),
@@ -79,36 +79,43 @@ export class ProgramHost {
 
   /** A peer that is not ready refuses at once, since the queue may be waiting for its join. */
   #inTurn<Value>(
-    use: (peer: Peer, onQueued: () => void) => Promise<Result<Value, PeerError>>,
+    use: (peer: Peer) => Promise<Result<Value, PeerError>>,
   ): Promise<Result<Value, PeerError>> {
-    return this.#withPeer((peer) =>
-      this.queue.run((onQueued) => use(this.#peer ?? peer, onQueued)),
-    );
+    return this.#withPeer((peer) => this.queue.run(() => use(this.#peer ?? peer)));
   }
 
   /** Sends a hook's text in its turn. */
   sendText(text: Parameters<Peer['messages']['sendText']>[0]): Promise<SendOutcome> {
-    return this.#inTurn((peer, onQueued) => {
-      onQueued();
-      return peer.messages.sendText(text);
-    });
+    return this.#queueInTurn((peer) => peer.messages.sendText(text));
   }
 
-  async #send(
-    peer: Peer,
-    { file, tap, text, topic }: ControlArguments['send'],
-    onQueued: () => void,
-  ): Promise<ControlResponses['send']> {
+  /** `send` queues a record synchronously. Later commands don't wait until that is durable. */
+  async #queueInTurn(send: (peer: Peer) => Promise<SendOutcome>): Promise<SendOutcome> {
+    const queued = await this.#inTurn(async (peer) => ok(send(peer)));
+    return queued.ok ? queued.value : queued;
+  }
+
+  async #send({
+    file,
+    tap,
+    text,
+    topic,
+  }: ControlArguments['send']): Promise<ControlResponses['send']> {
     const warnings: string[] = [];
-    const message = { tap, text, topic: topic === undefined ? undefined : topicRefOf(peer, topic) };
-    // A repeated request must not copy its file again.
-    const earlier = await peer.messages.messageOf(tap);
-    if (earlier !== null) return ok({ message: earlier, warnings });
     const onWarning = (warning: string): void => void warnings.push(warning);
-    if (file === undefined) onQueued();
+    const messageAt = (peer: Peer) => ({
+      tap,
+      text,
+      topic: topic === undefined ? undefined : topicRefOf(peer, topic),
+    });
     const sent = await (file === undefined
-      ? peer.messages.sendText(message)
-      : this.queue.whileCopying(sendFileAt(peer, file, { ...message, onWarning })));
+      ? this.#queueInTurn((peer) => peer.messages.sendText(messageAt(peer)))
+      : this.#inTurn(async (peer) => {
+          // A repeated request must not copy its file again.
+          const earlier = await peer.messages.messageOf(tap);
+          if (earlier !== null) return ok(earlier);
+          return this.queue.whileCopying(sendFileAt(peer, file, { ...messageAt(peer), onWarning }));
+        }));
     return sent.ok ? ok({ message: sent.value, warnings }) : sent;
   }
 

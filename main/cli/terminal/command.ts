@@ -14,13 +14,7 @@ export interface Screen {
   readonly isInteractive: boolean;
 }
 
-/** For `onQueued`, see `CommandQueue.run`. */
-export type SlashCommand = (
-  peer: Peer,
-  argument: string,
-  name: string,
-  onQueued: () => void,
-) => Lines | Promise<Lines>;
+export type SlashCommand = (peer: Peer, argument: string, name: string) => Lines | Promise<Lines>;
 export type SlashCommandTable = Readonly<Partial<Record<TerminalCommand, SlashCommand>>>;
 
 export function errorLine({ code, message }: Pick<PeerError, 'code' | 'message'>): string {

@@ -139,25 +139,18 @@ export class SlashCommands {
     '/log': (_, argument, name) => this.#history(argument, name),
     '/send': (peer, path) => this.#sendFile(peer, path),
     '/save': (peer, argument) => this.#save(peer, argument),
-    '/reply': messageCommand(async (messages, replyTo, text, onQueued) => {
+    '/reply': messageCommand(async (messages, replyTo, text) => {
       const { thread } = await messages.threadOf(replyTo);
-      onQueued();
       return messages.sendText({ text, replyTo, thread, topic: this.#lists.topic });
     }),
-    '/react': messageCommand((messages, message, emoji, onQueued) => {
-      onQueued();
-      return messages.react({ message, emoji, isOn: true });
-    }),
-    '/unreact': messageCommand((messages, message, emoji, onQueued) => {
-      onQueued();
-      return messages.react({ message, emoji, isOn: false });
-    }),
-    '/edit': messageCommand((messages, message, text, onQueued) =>
-      messages.editMessage({ message, text }, onQueued),
+    '/react': messageCommand((messages, message, emoji) =>
+      messages.react({ message, emoji, isOn: true }),
     ),
-    '/delete': messageCommand((messages, message, _, onQueued) =>
-      messages.deleteMessage({ message }, onQueued),
+    '/unreact': messageCommand((messages, message, emoji) =>
+      messages.react({ message, emoji, isOn: false }),
     ),
+    '/edit': messageCommand((messages, message, text) => messages.editMessage({ message, text })),
+    '/delete': messageCommand((messages, message) => messages.deleteMessage({ message })),
     '/hide': messageCommand((messages, message) =>
       messages.hideMessage({ message, isHidden: true }),
     ),
@@ -211,15 +204,15 @@ export class SlashCommands {
     if (!isTerminalCommand(name))
       return this.answer(usageError(`${name} is no command; /help lists them`));
     const argument = line.slice(name.length).trim();
-    const start = (onQueued: () => void): Promise<void> | undefined =>
-      this.#start(this.#headless.peer() ?? peer, name, argument, onQueued);
+    const start = (): Promise<void> | undefined =>
+      this.#start(this.#headless.peer() ?? peer, name, argument);
     if (!UNQUEUED.has(name) && !(argument === '' && UNQUEUED_IF_BARE.has(name)))
       return this.#runInTurn(name, start);
-    const running = start(() => undefined);
+    const running = start();
     if (running !== undefined) this.#running.add(name, running);
   }
 
-  #runInTurn(name: string, start: (onQueued: () => void) => Promise<void> | void): void {
+  #runInTurn(name: string, start: () => Promise<void> | void): void {
     const running = this.#queue.run(start);
     if (!this.#queue.isIdle) this.#running.add(name, running);
   }
@@ -231,14 +224,9 @@ export class SlashCommands {
   }
 
   /** Returns a promise unless the command is answered already. */
-  #start(
-    peer: Peer,
-    name: TerminalCommand,
-    argument: string,
-    onQueued: () => void,
-  ): Promise<void> | undefined {
+  #start(peer: Peer, name: TerminalCommand, argument: string): Promise<void> | undefined {
     const result =
-      this.#commands[name]?.(peer, argument, name, onQueued) ??
+      this.#commands[name]?.(peer, argument, name) ??
       this.#lists.runCommand(peer, name, argument) ??
       usageError(`${name} is no command; /help lists them`);
     if (result instanceof Promise) return result.then((lines) => this.answer(lines));
@@ -358,14 +346,9 @@ const AUTHOR_ONLY = ['/edit', '/delete'];
 
 /** A command whose first argument is the sequence number of a text message. */
 function messageCommand(
-  send: (
-    messages: Peer['messages'],
-    target: MessageId,
-    text: string,
-    onQueued: () => void,
-  ) => Promise<SendOutcome>,
+  send: (messages: Peer['messages'], target: MessageId, text: string) => Promise<SendOutcome>,
 ): SlashCommand {
-  return async (peer, argument, name, onQueued) => {
+  return async (peer, argument, name) => {
     const [entry, text] = await parseTarget(peer, argument);
     const isText = entry !== null && payloadOf(entry.body).kind === 'text';
     const isOwn =
@@ -376,6 +359,6 @@ function messageCommand(
     if (!isText) return usageError(`${name} takes the number of a message`);
     if (text === '' && !WITHOUT_TEXT.includes(name))
       return usageError(`${name} #${entry.seq} needs something more; /help says what`);
-    return report(send(peer.messages, entry.id, text, onQueued));
+    return report(send(peer.messages, entry.id, text));
   };
 }

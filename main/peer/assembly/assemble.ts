@@ -152,7 +152,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
         missingRecords.areRightsUnknown && isDecision(type) && !confirmation.isCorrecting
           ? MEMBERS_UNCONFIRMED.error
           : null,
-      onQueued: () => runner.schedule(),
+      scheduleFlush: () => runner.schedule(),
       personOf: (device) => group.personOf(device),
       submit: (submission) => {
         applier.applySubmitted(submission);

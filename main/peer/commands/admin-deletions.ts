@@ -2,7 +2,7 @@
  * Writes and applies `ADMIN_DELETION` records. Nothing is erased until one is final and valid: an admin may have been dismissed without
  * knowing it yet.
  */
-import type { MessageId, PeerKey, SendOutcome, Seq } from '../../../shared/model.ts';
+import type { MessageId, PeerKey, Seq } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { deletionTargetOf } from '../../../shared/record/device-deletion.ts';
 import { addedToIn, type AdminDeletion, adminDeletionIn } from '../../../shared/record/erasure.ts';
@@ -13,8 +13,10 @@ import {
 } from '../../../shared/record/record-types.ts';
 import { isErased, recordTypeOf } from '../../../shared/record/record.ts';
 import type { TapId } from '../../../shared/taps.ts';
+import { ok } from '../../../shared/util/result.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
+import type { Prepared } from './prepared.ts';
 
 /** A start looks for late additions to this many of the messages that this device has deleted last. */
 const RESUMED_MAX = 32;
@@ -58,14 +60,15 @@ export class AdminDeletions implements MessageListener {
     this.#deps = deps;
   }
 
-  /** Deletes another person's message with its additions. */
-  async delete(message: Message, tap?: TapId, onQueued?: () => void): Promise<SendOutcome> {
+  /** Prepares the deletion of another person's message with its additions. */
+  async prepare(message: Message, tap?: TapId): Promise<Prepared> {
     const additions = await this.#additionsTo(message);
-    const deletion = this.#deletionOf(message.id, additions.splice(0, DELETED_ADDITIONS_MAX));
-    const deleted = this.#deps.outbox.send(ADMIN_DELETION, deletion, tap);
-    this.#deleteAdditions(message.id, additions);
-    onQueued?.();
-    return deleted;
+    return ok(() => {
+      const deletion = this.#deletionOf(message.id, additions.splice(0, DELETED_ADDITIONS_MAX));
+      const deleted = this.#deps.outbox.send(ADMIN_DELETION, deletion, tap);
+      this.#deleteAdditions(message.id, additions);
+      return deleted;
+    });
   }
 
   #deleteAdditions(messageId: MessageId, additions: readonly MessageId[]): void {

@@ -30,6 +30,7 @@ import { type EncodedRecord, recordOf } from '../record/encoded-record.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { ChangeIndex } from './change-index.ts';
+import type { Prepared } from './prepared.ts';
 
 export interface CascadingDeletionDeps extends Pick<
   ServiceParts,
@@ -42,6 +43,10 @@ export interface CascadingDeletionDeps extends Pick<
 function isTracked(body: Uint8Array): boolean {
   const type = recordTypeOf(body);
   return isAddition(body) || type === ADMIN_SCHEDULE || type === ADMIN_SERIES_END;
+}
+
+function deletionOf(message: MessageId): EncodedRecord {
+  return recordOf(DELETION, { message });
 }
 
 export class CascadingDeletion implements MessageListener {
@@ -68,17 +73,11 @@ export class CascadingDeletion implements MessageListener {
     return this.#deleted.has(messageId);
   }
 
-  deleteWithAdditions(
-    messageId: MessageId,
-    tap?: TapId,
-    onQueued?: () => void,
-  ): Promise<SendOutcome> {
+  async prepare(messageId: MessageId, tap?: TapId): Promise<Prepared> {
     const { group } = this.#deps;
     const otherDevices = group.devicesOf(group.self).filter((device) => device !== group.self);
-    if (otherDevices.length > 0) return this.#deleteAcrossDevices(otherDevices, messageId, tap);
-    const deleted = this.#delete(messageId, recordOf(DELETION, { message: messageId }), tap);
-    onQueued?.();
-    return deleted;
+    if (otherDevices.length > 0) return this.#prepareAcrossDevices(otherDevices, messageId, tap);
+    return ok(() => this.#delete(messageId, deletionOf(messageId), tap));
   }
 
   /** Deletes a record without additions that one of the user's devices has written, and emits no event. */
@@ -94,29 +93,29 @@ export class CascadingDeletion implements MessageListener {
       : outbox.sendWithoutEvent(DEVICE_DELETION, across.value));
   }
 
-  /** Deletes a message and its additions, whichever of the user's devices wrote them: the other devices may never come online again. */
-  async #deleteAcrossDevices(
+  /** Prepares the deletion of a message and its additions, whichever of the user's devices wrote them: the other devices may never come online again. */
+  async #prepareAcrossDevices(
     otherDevices: readonly PeerKey[],
     messageId: MessageId,
     tap: TapId | undefined,
-  ): Promise<SendOutcome> {
+  ): Promise<Prepared> {
     const { changeIndex, history, outbox } = this.#deps;
     const author = (await history.find(messageId))?.author ?? '';
     const ofOther = otherDevices.includes(author) ? this.#deletionFor(author, messageId) : null;
     if (ofOther?.ok === false) return ofOther;
     const deletion =
-      ofOther === null
-        ? recordOf(DELETION, { message: messageId })
-        : recordOf(DEVICE_DELETION, ofOther.value);
+      ofOther === null ? deletionOf(messageId) : recordOf(DEVICE_DELETION, ofOther.value);
     const additions = new Map<MessageId, PeerKey>();
     for (const addition of await changeIndex.additionsOf(messageId, otherDevices))
       if (!(await history.isErased(addition.id))) additions.set(addition.id, addition.author);
-    const deletionSent = this.#delete(messageId, deletion, tap);
-    for (const [id, device] of additions) {
-      const record = this.#deletionFor(device, id);
-      if (record.ok) void outbox.sendWithoutEvent(DEVICE_DELETION, record.value);
-    }
-    return deletionSent;
+    return ok(() => {
+      const deletionSent = this.#delete(messageId, deletion, tap);
+      for (const [id, device] of additions) {
+        const record = this.#deletionFor(device, id);
+        if (record.ok) void outbox.sendWithoutEvent(DEVICE_DELETION, record.value);
+      }
+      return deletionSent;
+    });
   }
 
   /** Builds the `DEVICE_DELETION` for a record that `author`, another device of the user, has written. */
@@ -139,25 +138,20 @@ export class CascadingDeletion implements MessageListener {
     deletion: EncodedRecord,
     tap: TapId | undefined,
   ): Promise<SendOutcome> {
-    const { outbox } = this.#deps;
-    // A queued addition has no id yet, and could not be deleted. A queued list or notice gets its schedule in the flush.
-    outbox.flushIfAny((type) => type !== DELETION && type !== DEVICE_DELETION);
     this.#deleted.add(messageId);
-    const deleted = outbox.sendEncoded(deletion, tap);
-    for (const addition of this.#takeUndeletedAdditions(messageId))
-      void outbox.send(DELETION, { message: addition });
-    return deleted;
+    // Additions that are still queued get their ids only in the flush.
+    const followUps = () => this.#takeUndeletedAdditions(messageId).map(deletionOf);
+    return new Promise((settle) => this.#deps.outbox.enqueue(deletion, { followUps, settle, tap }));
   }
 
-  /** Deletes the link previews whose URLs are missing from the message's new text. */
-  deleteOutdatedLinkPreviews(messageId: MessageId, text: string): void {
+  /** The deletions of the link previews whose URLs are missing from the message's new text. The caller must send them. */
+  takeOutdatedLinkPreviews(messageId: MessageId, text: string): readonly EncodedRecord[] {
     const previews = this.#previews.get(messageId);
-    for (const [address, ids] of previews ?? []) {
-      if (containsUrl(text, address)) continue;
-      previews?.delete(address);
-      for (const id of ids)
-        if (!this.#deleted.has(id)) void this.#deps.outbox.send(DELETION, { message: id });
-    }
+    const outdated = [...(previews ?? [])].filter(([address]) => !containsUrl(text, address));
+    for (const [address] of outdated) previews?.delete(address);
+    return outdated
+      .flatMap(([, ids]) => [...ids].filter((id) => !this.#deleted.has(id)))
+      .map(deletionOf);
   }
 
   /** Tracks one of the user's records. Returns the message that it deletes or adds to; null for other records. */

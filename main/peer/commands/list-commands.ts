@@ -53,6 +53,7 @@ import type { SendCompletion } from '../runtime/outbox.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { ListIndex, ListResult, ListScope } from './list-index.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
+import { type Prepared, submit } from './prepared.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
 import { messageRecordOf } from './message-record.ts';
 
@@ -111,7 +112,11 @@ export class ListCommands {
   }
 
   /** Like {@link pick}, but rejects a pick that would have no effect according to this peer's state. For commands that a user types. On a series it is for the next occurrence, unless it names one. */
-  async checkedPick(pick: OptionPick, onQueued?: () => void): Promise<SendOutcome> {
+  checkedPick(pick: OptionPick): Promise<SendOutcome> {
+    return this.prepareCheckedPick(pick).then(submit);
+  }
+
+  async prepareCheckedPick(pick: OptionPick): Promise<Prepared> {
     const whole = await this.outlineOf(pick.message);
     if (whole === undefined) return NO_LIST;
     if (whole.isClosed) return CLOSED_REJECTION;
@@ -127,9 +132,7 @@ export class ListCommands {
       );
     if (!list.options.some(({ number }) => number === pick.option))
       return badCommand('invalid-argument', `that list has no option ${pick.option}`);
-    const picked = this.pick({ ...pick, occurrence });
-    onQueued?.();
-    return picked;
+    return ok(() => this.pick({ ...pick, occurrence }));
   }
 
   /** Whether a standing pick would put the user back on this option. */
@@ -239,7 +242,11 @@ export class ListCommands {
       ),
       writtenIn: open.ok ? open.value : undefined,
     });
-    return new Promise((settle) => outbox.enqueue(record, { followUps, settle, tap }));
+    return new Promise((settle) => {
+      outbox.enqueue(record, { followUps, settle, tap });
+      // A deletion of the event in the same flush would precede the schedule, and so miss it.
+      outbox.flush();
+    });
   }
 
   resultOf(messageId: MessageId, scope?: ListScope): Promise<ListResult | null> {

@@ -209,9 +209,9 @@ export class ListIndex {
   /** The list's record, as an `Entry` if it is committed. Null for an unknown, deleted or hidden list. */
   async #find(messageId: MessageId): Promise<Entry | Message | null> {
     const { history, runner } = this.#deps;
-    const found = await history.find(messageId);
-    if (found === null || !hasList(found.body) || history.hiderOf(messageId) !== null) return null;
     const [entry] = await history.read({ only: { message: messageId }, from: 1, to: Infinity });
+    const found = entry ?? (await history.find(messageId));
+    if (found === null || !hasList(found.body) || history.hiderOf(messageId) !== null) return null;
     return entry !== undefined && entry.seq <= runner.commitIndex ? entry : messageOf(found);
   }
 

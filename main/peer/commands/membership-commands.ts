@@ -63,6 +63,7 @@ import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
 import { approvalKeyOf } from '../../../shared/record/roster/approvals.ts';
 import type { Tapped } from '../../../shared/taps.ts';
 import { secureRandomBytes } from '../keys/identity.ts';
+import { type Prepared, submit } from './prepared.ts';
 
 /** The lifetime of an invite that answers a request. The guest uses it at once. */
 const REQUESTED_INVITE_MS = 10 * 60_000;
@@ -114,23 +115,25 @@ export class MembershipCommands {
     this.#deps = deps;
   }
 
-  /** Resolves once the invite's record is durable, or with the rejection. `onQueued` is called once the record has its place in the outbox. */
-  async makeInvite(
-    terms: InviteTerms,
-    onQueued?: () => void,
-  ): Promise<Result<InviteView, PeerError>> {
+  /** Resolves once the invite's record is durable, or with the rejection. */
+  makeInvite(terms: InviteTerms): Promise<Result<InviteView, PeerError>> {
+    return this.prepareInvite(terms).then(submit);
+  }
+
+  async prepareInvite(terms: InviteTerms): Promise<Prepared<InviteView>> {
     const { clockMonitor, group, identity, outbox } = this.#deps;
     if (group.roster.direct) return DIRECT_CHAT_REJECTION;
     if (this.#deps.missingRecords.areRightsUnknown) return MEMBERS_UNCONFIRMED;
     const { asks = false, until, uses } = terms;
     const approvalKeys = asks ? await createApprovalKeys() : {};
     const invite = { ...createInvite(identity, { until, uses, ...approvalKeys }), ...approvalKeys };
-    const isStored = outbox.sendWithoutEvent(asks ? APPROVAL_INVITE : INVITE, invite);
-    onQueued?.();
-    if (!(await isStored)) return err(CLOSED_BEFORE_STORED);
-    clockMonitor.check();
-    const recorded = group.roster.invites.get(invite.key);
-    return recorded === undefined ? err(STILL_JOINING) : ok(this.toInviteView(recorded));
+    return ok(async () => {
+      if (!(await outbox.sendWithoutEvent(asks ? APPROVAL_INVITE : INVITE, invite)))
+        return err(CLOSED_BEFORE_STORED);
+      clockMonitor.check();
+      const recorded = group.roster.invites.get(invite.key);
+      return recorded === undefined ? err(STILL_JOINING) : ok(this.toInviteView(recorded));
+    });
   }
 
   /**

@@ -67,6 +67,7 @@ import { CLOSED_REJECTION } from './list-commands.ts';
 import type { ListIndex } from './list-index.ts';
 import type { AdminDeletions } from './admin-deletions.ts';
 import type { CascadingDeletion } from './cascading-deletion.ts';
+import { type Prepared, submit } from './prepared.ts';
 import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
 import { messageRecordOf, type NewMessage } from './message-record.ts';
@@ -76,7 +77,7 @@ export interface MessageCommandsDeps extends Pick<
   ServiceParts,
   'files' | 'group' | 'history' | 'options' | 'outbox' | 'status'
 > {
-  readonly adminDeletions: Pick<AdminDeletions, 'delete'>;
+  readonly adminDeletions: Pick<AdminDeletions, 'prepare'>;
   readonly cascadingDeletion: CascadingDeletion;
   readonly listIndex: ListIndex;
   readonly reducedPictures: Pick<ReducedPictures, 'sendIfNeeded'>;
@@ -108,6 +109,9 @@ interface FileCaption extends NewText, Tapped {
   /** A screen-sized copy of a picture. It follows the message if some member may need it. */
   readonly reducedPicture?: Uint8Array | undefined;
 }
+
+type NewEdit = Omit<Edit, 'mentions'> & Tapped;
+type NewDeletion = { readonly message: MessageId } & Tapped;
 
 const LONG_TITLE_REJECTION = badCommand(
   'text-too-long',
@@ -259,41 +263,49 @@ export class MessageCommands {
     return checked.ok ? this.#deps.outbox.send(TEXT, { text }, tap) : Promise.resolve(checked);
   }
 
-  /** Edits one of the user's messages. For `onQueued`, see {@link deleteMessage}. */
-  async editMessage(
-    { message, tap, text }: Omit<Edit, 'mentions'> & Tapped,
-    onQueued?: () => void,
-  ): Promise<SendOutcome> {
+  /** Edits one of the user's messages. */
+  editMessage(edit: NewEdit): Promise<SendOutcome> {
+    return this.prepareEdit(edit).then(submit);
+  }
+
+  async prepareEdit({ message, tap, text }: NewEdit): Promise<Prepared> {
+    const { cascadingDeletion, listIndex, topics } = this.#deps;
     const checked = this.#nonEmptyText(text);
     if (!checked.ok) return checked;
-    const barred = await this.#deps.topics.errorInTopicOf(message, 'rewording');
+    const barred = await topics.errorInTopicOf(message, 'rewording');
     if (barred !== null) return barred;
-    const listState = await this.#deps.listIndex.listStateOf(message);
-    if (await this.#deps.cascadingDeletion.isDeleted(message)) return DELETED_REJECTION;
+    const listState = await listIndex.listStateOf(message);
+    if (await cascadingDeletion.isDeleted(message)) return DELETED_REJECTION;
     if (listState?.list.isClosed === true) return CLOSED_REJECTION;
     const dated = datedText(checked.value, listState?.list.event);
     if (dated === null) return LONG_TITLE_REJECTION;
-    // Queued link previews need their ids for `deleteOutdatedLinkPreviews`.
-    this.#deps.outbox.flushIfAny((type) => type === LINK_PREVIEW);
-    const edited = this.#deps.outbox.send(EDIT, { message, ...dated }, tap);
-    this.#deps.cascadingDeletion.deleteOutdatedLinkPreviews(message, text);
-    onQueued?.();
-    return edited;
+    const record = recordOf(EDIT, { message, ...dated });
+    const followUps = () => cascadingDeletion.takeOutdatedLinkPreviews(message, text);
+    return ok(() => this.#sendAddition(message, record, { followUps, tap }));
   }
 
   /** Attaches a link preview to one of the user's messages. */
-  async addLinkPreview(
-    { tap, ...added }: AddedLinkPreview & Tapped,
-    onQueued?: () => void,
-  ): Promise<SendOutcome> {
+  addLinkPreview(added: AddedLinkPreview & Tapped): Promise<SendOutcome> {
+    return this.prepareLinkPreview(added).then(submit);
+  }
+
+  async prepareLinkPreview({ tap, ...added }: AddedLinkPreview & Tapped): Promise<Prepared> {
     if (!isLinkPreview(added.preview))
       return badCommand('invalid-argument', 'no record can have this preview');
     const barred = await this.#deps.topics.errorInTopicOf(added.message, 'rewording');
     if (barred !== null) return barred;
     if (await this.#deps.cascadingDeletion.isDeleted(added.message)) return DELETED_REJECTION;
-    const sent = this.#deps.outbox.send(LINK_PREVIEW, added, tap);
-    onQueued?.();
-    return sent;
+    return ok(() => this.#sendAddition(added.message, recordOf(LINK_PREVIEW, added), { tap }));
+  }
+
+  /** The user may have deleted the message since the addition was prepared. */
+  async #sendAddition(
+    message: MessageId,
+    record: EncodedRecord,
+    completion: Omit<SendCompletion, 'settle'>,
+  ): Promise<SendOutcome> {
+    if (this.#deps.cascadingDeletion.hasDeleted(message)) return DELETED_REJECTION;
+    return new Promise((settle) => this.#deps.outbox.enqueue(record, { ...completion, settle }));
   }
 
   /** Adds or removes a reaction. */
@@ -315,25 +327,25 @@ export class MessageCommands {
 
   /**
    * Deletes a message with its edits, link previews and added options. Members erase the user's own on storing the deletion, and another
-   * person's, which only an admin may delete, once the deletion is final. It may read the disk first: a later command
-   * keeps its place behind it once `onQueued` is called, or else once it resolves.
+   * person's, which only an admin may delete, once the deletion is final.
    */
-  async deleteMessage(
-    { message: id, tap }: { readonly message: MessageId } & Tapped,
-    onQueued?: () => void,
-  ): Promise<SendOutcome> {
+  deleteMessage(deletion: NewDeletion): Promise<SendOutcome> {
+    return this.prepareDeletion(deletion).then(submit);
+  }
+
+  async prepareDeletion({ message: id, tap }: NewDeletion): Promise<Prepared> {
     const { adminDeletions, cascadingDeletion, group, history } = this.#deps;
     const message = await history.find(id);
     const isOwn = message !== null && this.isOwn(message);
     if (isOwn && isControlRecord(message.body)) return NOT_ERASABLE;
     if (message === null || isOwn || !group.roster.wasEverAdmin(group.self))
-      return cascadingDeletion.deleteWithAdditions(id, tap, onQueued);
+      return cascadingDeletion.prepare(id, tap);
     if (!group.isAdmin) return onlyAdminsCan('delete what somebody else has said');
     const isPart =
       isAmendment(message.body) && !hasTrait(recordTypeOf(message.body), 'deleted-by-admins');
     if (isControlRecord(message.body) || isPart)
       return badCommand('wrong-kind', 'an admin can delete only a whole message');
-    return adminDeletions.delete(message, tap, onQueued);
+    return adminDeletions.prepare(message, tap);
   }
 
   /** Writes the line that the conversation keeps of a call. */

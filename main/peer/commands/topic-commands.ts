@@ -36,6 +36,7 @@ import { sha256 } from '../keys/identity.ts';
 import { EMPTY_NAME, nameError } from '../peer-options.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import type { ChangeIndex } from './change-index.ts';
+import { type Prepared, submit } from './prepared.ts';
 
 export interface TopicCommandsDeps extends Pick<
   ServiceParts,
@@ -46,6 +47,8 @@ export interface TopicCommandsDeps extends Pick<
 
 /** A topic by id or by name. An unknown name opens a new topic. */
 export type TopicRef = TopicId | { readonly name: string };
+
+type Move = { readonly message: MessageId; readonly topic: TopicRef | null } & Tapped;
 
 export const NO_TOPIC = badCommand('unknown-topic', 'the group has no such topic');
 const NAME_TAKEN = badCommand('topic-name-taken', 'another topic has this name');
@@ -150,10 +153,11 @@ export class TopicCommands {
   }
 
   /** Moves a message to another topic, or to none; for its author and admins. Resolves once the record is durable. */
-  async moveMessage(
-    move: { readonly message: MessageId; readonly topic: TopicRef | null } & Tapped,
-    onQueued?: () => void,
-  ): Promise<SendOutcome> {
+  moveMessage(move: Move): Promise<SendOutcome> {
+    return this.prepareMove(move).then(submit);
+  }
+
+  async prepareMove(move: Move): Promise<Prepared> {
     const { group, history, outbox } = this.#deps;
     const message = await history.find(move.message);
     if (message === null)
@@ -161,15 +165,12 @@ export class TopicCommands {
     const isOwn = group.isSelfPerson(message.author);
     if (!isOwn && !group.isAdmin)
       return badCommand('not-owner', 'only its author and admins can move a message');
-    const topic = move.topic === null ? ok(null) : this.#resolveOpenTopic(move.topic);
-    if (!topic.ok) return topic;
-    const moved = outbox.send(
-      isOwn ? TOPIC_MOVE : ADMIN_TOPIC_MOVE,
-      { message: move.message, topic: topic.value },
-      move.tap,
-    );
-    onQueued?.();
-    return moved;
+    return ok(async () => {
+      const topic = move.topic === null ? ok(null) : this.#resolveOpenTopic(move.topic);
+      if (!topic.ok) return topic;
+      const type = isOwn ? TOPIC_MOVE : ADMIN_TOPIC_MOVE;
+      return outbox.send(type, { message: move.message, topic: topic.value }, move.tap);
+    });
   }
 
   #resolveOpenTopic(wanted: TopicRef): Result<TopicId, PeerError> {

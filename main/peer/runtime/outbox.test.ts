@@ -11,7 +11,7 @@ const closing: PeerError = { code: 'NOT_READY', message: 'words', fatal: false }
 /** Whether the peer is shutting down. The test triggers each flush itself. */
 const running = {
   rejectsCommands: () => false,
-  onQueued: () => undefined,
+  scheduleFlush: () => undefined,
   personOf: (device: string) => device,
 };
 

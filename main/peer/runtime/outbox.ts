@@ -29,7 +29,7 @@ export interface SendCompletion {
   readonly tap?: TapId | undefined;
   /** No `durable` event is emitted for the record. */
   readonly omitsEvent?: true;
-  /** Records that need this one's id. The same flush submits them, so all are stored in one transaction. */
+  /** Records that need the id of this one or of an earlier one. The same flush submits them, so all are stored in one transaction. */
   readonly followUps?: (id: MessageId) => readonly EncodedRecord[];
 }
 
@@ -39,7 +39,7 @@ export interface OutboxOwner {
   /** Why the user can't write a record of this type now; null if they can. */
   readonly refusalOf?: (type: number) => PeerError | null;
   /** Must schedule a call of {@link Outbox.flush}. */
-  readonly onQueued: () => void;
+  readonly scheduleFlush: () => void;
   readonly personOf: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;
   readonly onDurable: (message: DecodedMessage) => void;
@@ -50,8 +50,6 @@ export class Outbox {
   readonly #clock = new HybridClock();
   readonly #submitted = new Map<MessageId, SendCompletion>();
   #queue: { readonly record: RecordRequest; readonly completion: SendCompletion }[] = [];
-  /** Has the types in `#queue`, and perhaps those of rejected records. */
-  readonly #queuedTypes = new Set<number>();
   #sign: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
   readonly #onDrained: (() => void)[] = [];
   /** The latest taps that are under way or durable, oldest first. */
@@ -122,8 +120,7 @@ export class Outbox {
     const now = wallNow();
     const sentAt = unsigned.sentAt ?? (hasTrait(type, 'wall-time') ? now : this.#clock.next(now));
     this.#queue.push({ record: { sentAt, type, content, salt, formerId }, completion });
-    this.#queuedTypes.add(type);
-    this.#owner.onQueued();
+    this.#owner.scheduleFlush();
   }
 
   /** Queues a record. Resolves once it is durable, or with the rejection. */
@@ -186,7 +183,6 @@ export class Outbox {
     if (this.#sign === null || this.#queue.length === 0) return;
     const queued = this.#queue;
     this.#queue = [];
-    this.#queuedTypes.clear();
     for (const [i, submission] of this.#sign(queued.map(({ record }) => record)).entries()) {
       const completion = queued[i]?.completion;
       if (completion !== undefined) this.#submitted.set(submission.id, completion);
@@ -200,11 +196,6 @@ export class Outbox {
       }
     }
     this.flush();
-  }
-
-  /** Flushes if a record of such a type is queued. Records that stay queued share a signature. */
-  flushIfAny(isWanted: (type: number) => boolean): void {
-    if ([...this.#queuedTypes].some(isWanted)) this.flush();
   }
 
   /** Called when a submitted message is durable. */

@@ -192,6 +192,7 @@ export async function* readBatches(
     const last = entries.at(-1);
     if (last === undefined) return;
     yield entries;
+    if (typeof range.only === 'object' && 'message' in range.only) return;
     // An open range may have grown meanwhile.
     if (last.seq >= range.to || (range.to !== Infinity && leavesRoom(entries))) return;
     from = last.seq + 1;

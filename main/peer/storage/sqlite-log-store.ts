@@ -35,10 +35,12 @@ import {
   packOps,
   unpackEntries,
 } from './write-codec.ts';
-import { RecentLookups } from './recent-lookups.ts';
 
 /** How long a write that is not urgent may be buffered. */
 const LAZY_MS = 50;
+
+/** Lookups by message id in one request, which bounds its answer to 20 MiB. */
+const LOOKUPS_MAX = 256;
 
 /** Freezes the database file for a backup: it holds every write from before the pin, and does not change until the pin is released. */
 export interface DatabasePin {
@@ -76,11 +78,8 @@ class SqliteLogStore implements LogStore {
   readonly #handlers: LogStoreHandlers;
   readonly #packer = new ByteWriter();
   readonly #pendingRequests = new Map<number, (bytes: Uint8Array) => void>();
-  readonly #lookups = new RecentLookups(async (ids) =>
-    unpackEntries(
-      await this.#request((token) => ({ kind: 'read-messages', token, ids: packIds(ids) })),
-    ),
-  );
+  /** The lookups by message id that are not sent yet. They go to the server together, since a request costs more than its read. */
+  readonly #lookups: { readonly id: MessageId; readonly resolve: (found: Entry[]) => void }[] = [];
   #lastToken = 0;
   /** Highest write number in the buffer; null if it is empty. */
   #packedUpTo: number | null = null;
@@ -124,7 +123,6 @@ class SqliteLogStore implements LogStore {
     recovery?: Recovery,
   ): Promise<void> {
     const ops = packOps(changes);
-    this.#lookups.clear();
     await this.#request((token) => ({ kind: 'save-group', token, group, keep, ops, recovery }));
   }
 
@@ -134,11 +132,9 @@ class SqliteLogStore implements LogStore {
 
   write({ number, ops, urgent }: StoreWrite): void {
     if (!this.#isOpen) return;
-    if (ops.length > 0) this.#lookups.send();
-    for (const op of ops) {
-      packOp(this.#packer, op);
-      this.#lookups.onWrite(op);
-    }
+    // A lookup must not see a later write, such as a cut.
+    void this.#sendLookups();
+    for (const op of ops) packOp(this.#packer, op);
     this.#packedUpTo = Math.max(this.#packedUpTo ?? 0, number);
     this.#lastWrite = number;
     if (urgent) this.#flush();
@@ -148,20 +144,17 @@ class SqliteLogStore implements LogStore {
   erase(deletion: Message): void {
     if (!this.#isOpen) return;
     packErasure(this.#packer, deletion);
-    this.#lookups.onStored(deletion);
     this.write({ number: this.#lastWrite, ops: [], urgent: false });
   }
 
   restore(message: Message): void {
     if (!this.#isOpen) return;
     packRestoration(this.#packer, message);
-    this.#lookups.onStored(message);
     this.write({ number: this.#lastWrite, ops: [], urgent: false });
   }
 
   async replace(entries: readonly Entry[]): Promise<void> {
     if (!this.#isOpen) return;
-    this.#lookups.clear();
     packReplacement(this.#packer, entries);
     this.write({ number: this.#lastWrite, ops: [], urgent: true });
     // A read waits for the writes before it.
@@ -177,10 +170,23 @@ class SqliteLogStore implements LogStore {
 
   async readEntries(range: EntryRange): Promise<readonly Entry[]> {
     const { from, only, to } = range;
-    if (typeof only !== 'object' || !('message' in only) || !this.#isOpen)
+    if (typeof only !== 'object' || !('message' in only))
       return unpackEntries(await this.readPacked(range));
-    const found = await this.#lookups.get(only.message);
+    const found = await new Promise<Entry[]>((resolve) => {
+      const count = this.#lookups.push({ id: only.message, resolve });
+      if (count === 1) queueMicrotask(() => void this.#sendLookups());
+      else if (count === LOOKUPS_MAX) void this.#sendLookups();
+    });
     return found.filter(({ seq }) => seq >= from && seq <= to);
+  }
+
+  async #sendLookups(): Promise<void> {
+    const lookups = this.#lookups.splice(0);
+    if (lookups.length === 0) return;
+    const ids = packIds([...new Set(lookups.map(({ id }) => id))]);
+    const packed = await this.#request((token) => ({ kind: 'read-messages', token, ids }));
+    const byId = new Map(unpackEntries(packed).map((entry) => [entry.id, [entry]]));
+    for (const { id, resolve } of lookups) resolve(byId.get(id) ?? []);
   }
 
   readPacked(range: EntryRange): Promise<Uint8Array> {
@@ -217,7 +223,7 @@ class SqliteLogStore implements LogStore {
   }
 
   async #close(): Promise<void> {
-    this.#lookups.send();
+    void this.#sendLookups();
     this.#flush();
     this.#port.post({ kind: 'close' });
     await this.#port.closed;
@@ -273,7 +279,6 @@ class SqliteLogStore implements LogStore {
   /** Stops accepting writes, and resolves all outstanding requests with empty results. */
   #end(): void {
     this.#ended = true;
-    this.#lookups.clear();
     for (const resolve of this.#pendingRequests.values()) resolve(new Uint8Array(0));
     this.#pendingRequests.clear();
   }

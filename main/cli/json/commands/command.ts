@@ -2,7 +2,8 @@
 import * as v from 'valibot';
 import type { PeerError, SendOutcome } from '../../../../shared/model.ts';
 import type { Result } from '../../../../shared/util/result.ts';
-import { badCommand } from '../../../peer/command-errors.ts';
+import { badCommand, type Rejected } from '../../../peer/command-errors.ts';
+import { type Prepared, submit } from '../../../peer/commands/prepared.ts';
 import type { Peer } from '../../../peer/assembly/peer.ts';
 import type { CommandQueue } from '../../command-queue.ts';
 import type { HeadlessActions } from '../../user-interface.ts';
@@ -15,15 +16,9 @@ export type CommandFields = Readonly<Record<string, unknown>>;
 export interface JsonCommandContext {
   readonly peer: Peer;
   readonly headless: HeadlessActions;
-  /** `answerInRun` is like `answerLater`, but keeps the order of the answers to overlapping commands. */
-  readonly events: JsonEventWriter & {
-    readonly answerInRun: (
-      cmd: unknown,
-      outcome: Promise<CommandOutcome>,
-      id: CorrelationId,
-    ) => void;
-  };
-  readonly queue: Pick<CommandQueue, 'whileCopying'>;
+  /** `answerInOrder` is like `answerLater`, but keeps the order of the answers within a batch. */
+  readonly events: JsonEventWriter & { readonly answerInOrder: JsonEventWriter['answerLater'] };
+  readonly queue: Pick<CommandQueue, 'inOrder' | 'whileCopying'>;
   readonly correlationId: CorrelationId;
 }
 
@@ -64,35 +59,13 @@ export function awaitedCommand<Fields>(
   };
 }
 
-/** `onQueued` must be called once the record has its place in the outbox, unless the command is refused. */
-export type SubmitRecord<Fields> = (
-  fields: Fields,
-  context: JsonCommandContext,
-  onQueued: () => void,
-) => Promise<SendOutcome>;
-
 /** A {@link jsonCommand} that puts a record into the outbox synchronously. Its answer is an `accepted` or an `error` event. */
 export function recordCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
-  submit: (fields: Fields, context: JsonCommandContext) => Promise<SendOutcome>,
+  send: (fields: Fields, context: JsonCommandContext) => Promise<SendOutcome>,
 ): JsonCommand {
   return jsonCommand(schema, (fields, context) =>
-    context.events.answerLater(submit(fields, context), context.correlationId),
-  );
-}
-
-/** Like {@link recordCommand}, for one that may read the disk first. Later commands wait until its record is queued, but not for the disk. */
-export function queuingCommand<Fields>(
-  schema: v.GenericSchema<unknown, Fields>,
-  submit: SubmitRecord<Fields>,
-): JsonCommand {
-  return awaitedCommand(
-    schema,
-    (fields, context) =>
-      new Promise((resolve) => {
-        const outcome = submit(fields, context, resolve);
-        context.events.answerLater(outcome, context.correlationId).then(resolve, resolve);
-      }),
+    context.events.answerLater(send(fields, context), context.correlationId),
   );
 }
 
@@ -108,24 +81,23 @@ export function blockingCommand<Fields>(
     );
 }
 
-/** Like {@link blockingCommand}, for a command whose checks don't depend on its own earlier records. The next of its name waits only until this one's record is queued. */
-export function overlappingCommand<Fields>(
+/** Like {@link blockingCommand}, for a command that `isBatched` lists. */
+export function batchedCommand<Fields>(
   schema: v.GenericSchema<unknown, Fields>,
-  submit: SubmitRecord<Fields>,
+  prepare: (fields: Fields, context: JsonCommandContext) => Promise<Prepared>,
 ): JsonCommand {
-  return (fields, context) =>
-    new Promise((resolve) => {
-      const outcome = runChecked(schema, fields, (valid) => submit(valid, context, resolve));
-      context.events.answerInRun(fields['cmd'], outcome, context.correlationId);
-      void outcome.then(() => resolve());
-    });
+  return async (fields, context) => {
+    const preparing = runChecked(schema, fields, (valid) => prepare(valid, context));
+    const prepared = await context.queue.inOrder(preparing);
+    await context.events.answerInOrder(submit(prepared), context.correlationId);
+  };
 }
 
-async function runChecked<Fields>(
+async function runChecked<Fields, Outcome>(
   schema: v.GenericSchema<unknown, Fields>,
   fields: CommandFields,
-  run: (fields: Fields) => Promise<CommandOutcome>,
-): Promise<CommandOutcome> {
+  run: (fields: Fields) => Promise<Outcome>,
+): Promise<Outcome | Rejected> {
   const { issues, output, success } = v.safeParse(schema, fields, { abortEarly: true });
   return success
     ? run(output)

@@ -3,7 +3,7 @@
  * ../../README.md. The error for an unknown `cmd` lists the names in this order.
  */
 import { lazy } from '../../../../shared/util/lazy.ts';
-import type { JsonCommand } from './command.ts';
+import type { CommandFields, JsonCommand } from './command.ts';
 import { jsonDeviceCommands } from './devices.ts';
 import { jsonFileCommands } from './files.ts';
 import { jsonGroupInfoCommands } from './group-info.ts';
@@ -33,6 +33,22 @@ export const jsonCommands: () => ReadonlyMap<unknown, JsonCommand> = lazy(
       }),
     ),
 );
+
+/** The checks of these commands don't depend on earlier commands of the same name. */
+const BATCHED: ReadonlySet<unknown> = new Set([
+  'delete',
+  'edit',
+  'hide',
+  'move',
+  'pick',
+  'preview',
+  'react',
+]);
+
+/** Whether a command may read the disk together with adjacent ones of its name: see `CommandQueue.enqueueBatched`. */
+export function isBatched({ cmd, file, re, thread }: CommandFields): boolean {
+  return cmd === 'send' ? file === undefined && (re ?? thread) !== undefined : BATCHED.has(cmd);
+}
 
 /** The commands that write no record, and so need not wait for a file. */
 export const QUERIES: ReadonlySet<unknown> = new Set([

@@ -23,7 +23,7 @@ import type { Peer } from '../../../peer/assembly/peer.ts';
 import { onList } from '../../list-target.ts';
 import {
   blockingCommand,
-  overlappingCommand,
+  batchedCommand,
   type JsonCommandTable,
   type JsonCommandContext,
 } from './command.ts';
@@ -65,11 +65,11 @@ const newList = v.object(
 export function jsonListAndTopicCommands(): JsonCommandTable {
   return {
     list: blockingCommand(newList, sendList),
-    pick: overlappingCommand(
+    pick: batchedCommand(
       v.object({ ...target, option: v.optional(integer, 1), on }, MISSING),
-      ({ on, option, ...fields }, { peer }, onQueued) =>
+      ({ on, option, ...fields }, { peer }) =>
         onList(peer, fields, (list) =>
-          peer.lists.checkedPick({ ...list, option, isOn: on }, onQueued),
+          peer.lists.prepareCheckedPick({ ...list, option, isOn: on }),
         ),
     ),
     'pick-every-time': blockingCommand(
@@ -103,13 +103,13 @@ export function jsonListAndTopicCommands(): JsonCommandTable {
     result: blockingCommand(v.object(target, MISSING), (fields, context) =>
       onList(context.peer, fields, (list) => replyWithResult(list, context)),
     ),
-    move: overlappingCommand(
+    move: batchedCommand(
       v.object({ message, topic: v.nullable(text) }, MISSING),
-      ({ message, topic }, { peer }, onQueued) =>
-        peer.topics.moveMessage(
-          { message, topic: topic === null ? null : topicRefOf(peer, topic) },
-          onQueued,
-        ),
+      ({ message, topic }, { peer }) =>
+        peer.topics.prepareMove({
+          message,
+          topic: topic === null ? null : topicRefOf(peer, topic),
+        }),
     ),
     'rename-topic': blockingCommand(
       v.object({ topic: text, name: text }, MISSING),

@@ -3,6 +3,7 @@ import * as v from 'valibot';
 import { HOUR_MS } from '../../../../shared/util/durations.ts';
 import { INVITE_USES_MAX, type InviteView, type PeerError } from '../../../../shared/model.ts';
 import { ok, type Result } from '../../../../shared/util/result.ts';
+import { submit } from '../../../peer/commands/prepared.ts';
 import { clubUrlOf } from '../../invite-url.ts';
 import {
   awaitedCommand,
@@ -57,14 +58,12 @@ export function jsonMembershipCommands(): JsonCommandTable {
         hours: v.optional(inviteLimit(HOURS_MAX), 24),
         asks: v.optional(v.boolean('"asks" is true or false'), false),
       }),
-      ({ asks, hours, uses }, context) => {
+      async ({ asks, hours, uses }, context) => {
         const until = hours === 0 ? 0 : Math.round(Date.now() + hours * HOUR_MS);
-        return new Promise((onQueued) => {
-          const invite = context.peer.membership
-            .makeInvite({ uses, until, asks }, onQueued)
-            .then((made) => (made.ok ? ok(withUrl(made.value)) : made));
-          void replyWith('invite', invite, context).then(onQueued);
-        });
+        const prepared = await context.peer.membership.prepareInvite({ uses, until, asks });
+        const invite = submit(prepared).then((made) => (made.ok ? ok(withUrl(made.value)) : made));
+        const replied = replyWith('invite', invite, context);
+        if (!prepared.ok) await replied;
       },
     ),
     invites: fieldlessCommand(({ events, peer, correlationId }) =>

@@ -3,14 +3,10 @@ import * as v from 'valibot';
 import { MESSAGE_ID, type MessageId } from '../../../../shared/model.ts';
 import { LIST_OPTION } from '../../../../shared/record/record-types.ts';
 import { recordTypeOf } from '../../../../shared/record/record.ts';
-import {
-  type JsonCommand,
-  type JsonCommandTable,
-  recordCommand,
-  queuingCommand,
-} from './command.ts';
+import { ok } from '../../../../shared/util/result.ts';
+import type { JsonCommand, JsonCommandTable } from './command.ts';
 import { ILL_FORMED_TEXT, LONE_SURROGATE, onField, stringField } from './fields.ts';
-import { authorOnly, type TargetCheck, withTarget } from './target-message.ts';
+import { authorOnly, messageCommand, type TargetCheck } from './target-message.ts';
 import { badCommand } from '../../../peer/command-errors.ts';
 
 const BAD_REACTION = '"react" needs an "emoji", and "on" is true or false';
@@ -24,19 +20,15 @@ const deletable: TargetCheck = (target, peer) =>
 
 export function jsonMessageCommands(): JsonCommandTable {
   return {
-    edit: withTarget(
-      'message',
-      queuingCommand(
-        v.object({
-          message: messageField('edit'),
-          text: v.pipe(
-            stringField('"edit" needs a "text"'),
-            v.check((text) => !LONE_SURROGATE.test(text), ILL_FORMED_TEXT),
-          ),
-        }),
-        ({ message, text }, { peer }, onQueued) =>
-          peer.messages.editMessage({ message, text }, onQueued),
-      ),
+    edit: messageCommand(
+      v.object({
+        message: messageField('edit'),
+        text: v.pipe(
+          stringField('"edit" needs a "text"'),
+          v.check((text) => !LONE_SURROGATE.test(text), ILL_FORMED_TEXT),
+        ),
+      }),
+      ({ message, text }, messages) => messages.prepareEdit({ message, text }),
       authorOnly,
     ),
     react: messageCommand(
@@ -45,32 +37,24 @@ export function jsonMessageCommands(): JsonCommandTable {
         emoji: stringField(BAD_REACTION),
         on: onField(BAD_REACTION),
       }),
-      ({ emoji, message, on }, { peer }) => peer.messages.react({ message, emoji, isOn: on }),
+      ({ emoji, message, on }, messages) => ok(() => messages.react({ message, emoji, isOn: on })),
     ),
     preview: previewCommand(),
-    delete: withTarget(
-      'message',
-      queuingCommand(
-        v.object({ message: messageField('delete') }),
-        (deletion, { peer }, onQueued) => peer.messages.deleteMessage(deletion, onQueued),
-      ),
+    delete: messageCommand(
+      v.object({ message: messageField('delete') }),
+      (deletion, messages) => messages.prepareDeletion(deletion),
       deletable,
     ),
     hide: messageCommand(
       v.object({ message: messageField('hide'), on: onField() }),
-      ({ message, on }, { peer }) => peer.messages.hideMessage({ message, isHidden: on }),
+      ({ message, on }, messages) => ok(() => messages.hideMessage({ message, isHidden: on })),
     ),
   };
 }
 
-/** A {@link recordCommand} about the message in its `message` field. */
-function messageCommand<Fields>(...command: Parameters<typeof recordCommand<Fields>>): JsonCommand {
-  return withTarget('message', recordCommand(...command));
-}
-
 /** The program supplies the link preview; the headless peer fetches no web page. */
 function previewCommand(): JsonCommand {
-  const command = queuingCommand(
+  return messageCommand(
     v.pipe(
       v.object({
         message: messageField('preview'),
@@ -80,12 +64,12 @@ function previewCommand(): JsonCommand {
       }),
       v.check(({ site, title }) => !LONE_SURROGATE.test(title + site), BAD_PREVIEW),
     ),
-    ({ address, message, site, title }, { peer }, onQueued) => {
+    ({ address, message, site, title }, messages) => {
       const preview = { address, site, title, picture: new Uint8Array(0) };
-      return peer.messages.addLinkPreview({ message, preview }, onQueued);
+      return messages.prepareLinkPreview({ message, preview });
     },
+    authorOnly,
   );
-  return withTarget('message', command, authorOnly);
 }
 
 function messageField(cmd: string): v.GenericSchema<unknown, MessageId> {

@@ -1,33 +1,46 @@
 /** The `send` command. It is the hot path, so it validates by hand: a schema would add about half to the cost of a line. */
+import type { PeerError } from '../../../../shared/model.ts';
+import { ok, type Result } from '../../../../shared/util/result.ts';
+import type { Peer } from '../../../peer/assembly/peer.ts';
 import { sendFileAt } from '../../files.ts';
 import type { CommandFields, JsonCommand, JsonCommandContext } from './command.ts';
 import { ILL_FORMED_TEXT, isMessageIdField, LONE_SURROGATE, topicRefOf } from './fields.ts';
-import { withTarget } from './target-message.ts';
+import { targetError } from './target-message.ts';
 
-export const sendCommand: JsonCommand = withTarget(
-  'thread',
-  withTarget('re', (fields, context) => {
-    const submit = (parent: ParentThread): Promise<void> | null => {
-      const sent = send(fields, context, parent);
-      if (typeof sent !== 'string') return sent;
-      context.events.reject('invalid-argument', sent, context.correlationId);
-      return null;
-    };
-    const { re, thread = re } = fields;
-    if (!isMessageIdField(thread)) return submit({});
-    return context.peer.messages.threadOf(thread).then(async (parent) => {
-      // Such an answer stands below its first message, whatever topic it names.
-      const barred =
-        fields['threadOnly'] === true
-          ? await context.peer.topics.errorInTopicOf(parent.thread ?? thread, 'message')
-          : null;
-      if (barred === null) await submit(parent);
-      else context.events.answer(barred, context.correlationId);
-    });
-  }),
-);
+export const sendCommand: JsonCommand = (fields, context) => {
+  const { re, thread } = fields;
+  if (re === undefined && thread === undefined) return sendOrReject(fields, context, {});
+  return context.queue.inOrder(parentOf(fields, context.peer)).then(async (parent) => {
+    if (parent.ok) await sendOrReject(fields, context, parent.value);
+    else context.events.answer(parent, context.correlationId);
+  });
+};
 
-type ParentThread = Awaited<ReturnType<JsonCommandContext['peer']['messages']['threadOf']>>;
+type ParentThread = Awaited<ReturnType<Peer['messages']['threadOf']>>;
+
+async function parentOf(
+  fields: CommandFields,
+  peer: Peer,
+): Promise<Result<ParentThread, PeerError>> {
+  const { re, thread = re, threadOnly } = fields;
+  const unknown = (await targetError(fields['thread'], peer)) ?? (await targetError(re, peer));
+  if (unknown !== null || !isMessageIdField(thread)) return unknown ?? ok({});
+  const parent = await peer.messages.threadOf(thread);
+  if (threadOnly !== true) return ok(parent);
+  // Such an answer stands below its first message, whatever topic it names.
+  return (await peer.topics.errorInTopicOf(parent.thread ?? thread, 'message')) ?? ok(parent);
+}
+
+function sendOrReject(
+  fields: CommandFields,
+  context: JsonCommandContext,
+  parent: ParentThread,
+): Promise<void> | null {
+  const sent = send(fields, context, parent);
+  if (typeof sent !== 'string') return sent;
+  context.events.reject('invalid-argument', sent, context.correlationId);
+  return null;
+}
 
 /** Returns the error for the first invalid field, null once a text is submitted, or the promise of a file's answer. */
 function send(
