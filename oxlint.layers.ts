@@ -93,6 +93,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
   'main/groups/': [
     ['invitation-throttle.ts', 'store/'],
     ['error-text.ts', 'group-folders.ts', 'group-title.ts', 'notifier.ts', 'discovery.ts'],
+    ['synced/'],
     ['conversation/', 'peer-handle/', 'settings/'],
     ['open-group/'],
     ['session-context.ts'],
@@ -105,7 +106,6 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
   'main/user/': [
     ['jobs/'],
     ['common/', 'forward-file.ts', 'withdrawal.ts'],
-    ['synced/'],
     ['calls/', 'devices/', 'call-servers.ts', 'leaving.ts'],
     ['direct/', 'recovery/', 'club-mover.ts'],
     ['people/'],

@@ -70,6 +70,11 @@ export class GroupManager {
         opener.guard(() => reach.followConsent());
       this.notifyChanged();
     });
+    settingsStore.synced.onReceived((changed) => {
+      const scopes = new Set(changed.map(({ scope }) => scope));
+      for (const session of this.#listed.values())
+        if (scopes.has(session.settings?.origin ?? '')) session.onValuesReceived();
+    });
   }
 
   subscribe(listener: GroupListener): void {

@@ -2,11 +2,14 @@
 import type { GroupEvent, GroupPhase, GroupRef } from '../../shared/ipc/contract.ts';
 import { isLive, type PersonKey } from '../../shared/model.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
+import { wallNow } from '../util/clock.ts';
 import type { Conversation } from './conversation/conversation.ts';
 import type { OpenGroup } from './open-group/open-group.ts';
 import type { PeerHandle } from './peer-handle/peer-handle.ts';
 import type { GroupSettings } from './settings/settings-schema.ts';
 import type { GroupSettingsPatch, SettingsStore } from './settings/settings-store.ts';
+import type { ValueOf } from './synced/kinds.ts';
+import type { Stamped } from './synced/last-writer-wins.ts';
 
 export interface SessionContextDeps {
   readonly settingsStore: SettingsStore;
@@ -84,6 +87,18 @@ export class SessionContext implements OpenerState {
   /** For the user's choices and other rare changes: writes at once, and updates the group's card. */
   updateSettingsNow(change: GroupSettingsPatch): void {
     this.settingsStore.updateGroupNow(this.ref, change);
+    this.onCardChanged();
+  }
+
+  /** The group's place in the list, with the time at which it was chosen. */
+  get listPlace(): Stamped<ValueOf<'listPlace'>> | undefined {
+    return this.settingsStore.synced.get(this.groupSettings?.origin ?? '', 'listPlace');
+  }
+
+  /** Pins or archives the group on all of the user's devices, or ends that. See `SyncedValues.replace` for `at`. */
+  setListPlace(place: 'archived' | 'pinned', isOn: boolean, at = wallNow()): void {
+    if (!isOn && this.listPlace?.value !== place) return;
+    this.settingsStore.choose(this.ref, 'listPlace', isOn ? place : null, { at });
     this.onCardChanged();
   }
 

@@ -6,13 +6,12 @@ import type { PeopleServiceDeps } from './people/people-context.ts';
 import { PeopleService } from './people/people-service.ts';
 import type { RecoveryContext } from './recovery/recovery-file-store.ts';
 import { RecoveryService } from './recovery/recovery-service.ts';
-import { syncedValuesOf } from './synced/open.ts';
 
 export { DeviceService } from './devices/device-service.ts';
 
 export type ServicesDeps = ClubMoverDeps &
-  Omit<DirectServiceDeps, 'synced'> &
-  Omit<PeopleServiceDeps, 'direct' | 'synced'> &
+  DirectServiceDeps &
+  Omit<PeopleServiceDeps, 'direct'> &
   Omit<RecoveryContext, 'onBoxesChanged' | 'recoveryStore'>;
 
 export class Services {
@@ -22,9 +21,8 @@ export class Services {
   readonly clubMover: ClubMover;
 
   constructor(deps: ServicesDeps) {
-    const synced = syncedValuesOf(deps.settingsStore);
-    this.direct = new DirectService({ ...deps, synced });
-    this.people = new PeopleService({ ...deps, direct: this.direct, synced });
+    this.direct = new DirectService(deps);
+    this.people = new PeopleService({ ...deps, direct: this.direct });
     const onBoxesChanged = (): void => this.people.reconciler.reconcile();
     this.recovery = new RecoveryService({ ...deps, onBoxesChanged });
     this.clubMover = new ClubMover(deps);

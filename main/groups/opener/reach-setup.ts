@@ -77,6 +77,15 @@ export class ReachSetup {
     if (at > (this.#context.groupSettings?.stayedOutAt ?? 0)) await this.#setOut(true, at);
   }
 
+  /** Takes over the no and the yes that the user's devices have declared in this group, also during an earlier membership. */
+  followOtherDevices(): void {
+    const { groupSettings, settingsStore } = this.#context;
+    if (groupSettings === null) return;
+    const no = settingsStore.synced.get(groupSettings.origin, 'staysOut');
+    if (no?.value === true) void this.adoptStayingOut(no.at);
+    if (settingsStore.synced.get(groupSettings.origin, 'publicServers')) this.allowPublicServers();
+  }
+
   /** Only the settings hold the no. The peer reads it through `PeerOptions.consent`. */
   #setOut(isOut: boolean, stayedOutAt: number): Promise<Result<null, PeerError>> {
     this.#context.updateSettingsNow({ staysOut: isOut || undefined, stayedOutAt });

@@ -20,7 +20,6 @@ export function rememberGroup(
   const known = groupSettings ?? {
     title: params.title ?? params.target.parsedLink?.groupName ?? '',
     readTo: null,
-    notificationLevel: null,
     people: {},
     verifiedKeys: [],
     diverged: false,
@@ -38,5 +37,9 @@ export function rememberGroup(
       stayedOutAt: (groupSettings.stayedOutAt ?? 0) + 1,
     };
   settingsStore.saveGroup({ ...known, ...profile, ...migrated, asksForServers: true, ref, origin });
+  // An ended membership of the same group may lie in the archive.
+  const isOwnJoin = groupSettings === null && params.target.kind !== 'device';
+  if (isOwnJoin && settingsStore.group(ref)?.isArchived === true)
+    settingsStore.choose(ref, 'listPlace', null);
   return profile;
 }

@@ -231,7 +231,7 @@ export class ReadState {
   }
 
   async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
-    this.#context.settingsStore.muteTopic(this.#context.ref, topic, isMuted);
+    this.#context.settingsStore.choose(this.#context.ref, 'mutedTopic', isMuted, { id: topic });
     await this.#context.conversation?.applyMutes();
     return null;
   }

@@ -74,8 +74,11 @@ export class Closing {
   /** A peer that was read-only stays so until its next start. */
   choose(closing: ClosingChoice): void {
     if (isDeepEqual(closing, this.choice)) return;
-    const isArchived = closing.kind === 'succession' ? { isArchived: closing.isOn } : {};
-    this.#context.updateSettingsNow({ closing, isDrained: undefined, ...isArchived });
+    this.#context.settingsStore.store.batch(() => {
+      this.#context.updateSettingsNow({ closing, isDrained: undefined });
+      if (closing.kind === 'succession' && closing.at >= (this.#context.listPlace?.at ?? 0))
+        this.#context.setListPlace('archived', closing.isOn, closing.at);
+    });
     this.#apply();
   }
 

@@ -5,6 +5,7 @@ import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { SessionContext } from '../session-context.ts';
+import { JUST_AFTER } from '../synced/synced-values.ts';
 
 export type DirectCardFields = Pick<
   GroupCard,
@@ -81,12 +82,11 @@ export class DirectChatState {
 
   /** Puts the chat into the archive, once. */
   onSuperseded(): void {
-    if (this.#context.groupSettings?.isSuperseded !== true)
-      this.#context.updateSettingsNow({
-        isSuperseded: true,
-        isArchived: true,
-        pinnedAt: undefined,
-      });
+    if (this.#context.groupSettings?.isSuperseded === true) return;
+    this.#context.settingsStore.store.batch(() => {
+      this.#context.updateSettingsNow({ isSuperseded: true });
+      this.#context.setListPlace('archived', true, JUST_AFTER);
+    });
   }
 
   setTitleSuffix(suffix: string): void {

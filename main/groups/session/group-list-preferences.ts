@@ -8,6 +8,7 @@ import { notificationLevelAt, notifies } from '../../../shared/mute.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
+import { JUST_AFTER } from '../synced/synced-values.ts';
 
 export class GroupListPreferences {
   readonly #context: SessionContext;
@@ -19,15 +20,15 @@ export class GroupListPreferences {
   }
 
   pinGroup({ isOn }: GroupArgs<'pinGroup'>): null {
-    const pinnedAt = this.#context.groupSettings?.pinnedAt ?? wallNow();
-    this.#context.updateSettingsNow(
-      isOn ? { pinnedAt, isArchived: false } : { pinnedAt: undefined },
-    );
+    this.#context.setListPlace('pinned', isOn);
     return null;
   }
 
   archiveGroup({ isOn }: GroupArgs<'archiveGroup'>): null {
-    this.#context.updateSettingsNow({ isArchived: isOn, ...(isOn && { pinnedAt: undefined }) });
+    this.#context.settingsStore.store.batch(() => {
+      this.#context.setListPlace('archived', isOn);
+      if (isOn) this.#context.updateSettingsNow({ archivedHereAt: this.#context.listPlace?.at });
+    });
     return null;
   }
 
@@ -54,7 +55,7 @@ export class GroupListPreferences {
     const isNew = activeAt > (stored?.activeAt ?? 0);
     const isByOther = status !== null && newest?.author !== personKeyOf(status);
     if (isNew && isByOther && newest?.call !== undefined && isMissedCall(newest.call))
-      this.onReceived({ isMention: false });
+      this.onReceived({ isMention: false, writtenAt: activeAt });
     if (newest !== null) this.#context.updateSettingsLater({ activeAt });
     this.#context.onCardChanged();
   }
@@ -62,16 +63,24 @@ export class GroupListPreferences {
   /** Clears the unread mark and unarchives the group. Call when the user sends a message in it. */
   onSent(): void {
     this.onSelectedByUser();
-    if (this.#context.groupSettings?.isArchived === true)
-      this.#context.updateSettingsNow({ isArchived: false });
+    this.#context.setListPlace('archived', false);
   }
 
   /** Another member's message takes the group out of the archive, unless the group is muted for it. */
-  onReceived({ isMention }: { readonly isMention: boolean }): void {
-    const stored = this.#context.groupSettings;
-    if (stored?.isArchived !== true) return;
+  onReceived({
+    isMention,
+    writtenAt,
+  }: {
+    readonly isMention: boolean;
+    readonly writtenAt: number;
+  }): void {
+    const { groupSettings: stored, listPlace } = this.#context;
+    if (stored === null || listPlace?.value !== 'archived') return;
+    // Only the device that has archived the group knows whether the user had seen an earlier message by then.
+    if (writtenAt <= listPlace.at && stored.archivedHereAt !== listPlace.at) return;
     const level = notificationLevelAt(stored, wallNow()) ?? 'all';
-    if (notifies(level, isMention)) this.#context.updateSettingsNow({ isArchived: false });
+    // This device may read the message late, when the user has archived the group again on another.
+    if (notifies(level, isMention)) this.#context.setListPlace('archived', false, JUST_AFTER);
   }
 }
 

@@ -153,7 +153,7 @@ export class GroupSession {
   markLeaving(): void {
     if (this.#context.isLeaving) return;
     this.#context.isLeaving = true;
-    this.#context.updateSettingsNow({ notificationLevel: 'off' });
+    this.#context.updateSettingsNow({ isSilenced: true });
   }
 
   /** See `Peer.debt`. */
@@ -223,6 +223,13 @@ export class GroupSession {
     this.#context.conversation?.unread.recountSoon();
   }
 
+  /** Call when another of the user's devices has changed the synced values about this group. */
+  onValuesReceived(): void {
+    this.reach.followOtherDevices();
+    void this.recountUnread();
+    this.#context.onCardChanged();
+  }
+
   /** Counts the unread messages now, so that the next snapshot has the current count. */
   async recountUnread(): Promise<void> {
     await this.#context.conversation?.applyMutes();
@@ -265,7 +272,10 @@ export class GroupSession {
   }
 
   setNotificationLevel({ notificationLevel, mutedUntil }: GroupArgs<'setNotificationLevel'>): null {
-    this.#context.updateSettingsNow({ notificationLevel, mutedUntil });
+    const mute = { notificationLevel, ...(mutedUntil !== undefined && { mutedUntil }) };
+    this.#context.settingsStore.choose(this.ref, 'mute', mute);
+    // After damage, a group that the user was leaving may be back in the list.
+    this.#context.updateSettingsNow({ isSilenced: undefined });
     this.#context.conversation?.unread.recountSoon();
     return null;
   }

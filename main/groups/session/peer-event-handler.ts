@@ -14,6 +14,7 @@ import { reminderKeyOf } from '../../../shared/reminders.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Notifier } from '../notifier.ts';
 import type { ContentEvent, GroupOpenerListener } from '../opener/group-opener.ts';
+import type { ReachSetup } from '../opener/reach-setup.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import type { PresenceTracker } from '../presence/presence.ts';
 import type { TraceSharing } from './trace-sharing.ts';
@@ -34,6 +35,7 @@ export interface SessionParts {
   readonly mailboxSetup: MailboxSetup;
   readonly groupListPreferences: GroupListPreferences;
   readonly presence: PresenceTracker;
+  readonly reach: ReachSetup;
   readonly readTracker: ReadTracker;
   readonly traceSharing: TraceSharing;
   readonly turnedAway: TurnedAwayList;
@@ -69,6 +71,7 @@ export class PeerEventHandler implements GroupOpenerListener {
 
   onOpened(peerHandle: PeerHandle, hasWaited: boolean): void {
     this.onStatus(peerHandle.status());
+    this.#parts.reach.followOtherDevices();
     // A direct chat gets no admission notification: it was already on screen, and its next message triggers a notification.
     if (hasWaited && !this.#parts.directChat.isDirect)
       this.#notifier.onAdmitted(this.#context.ref, this.#context.groupSettings?.title ?? '');

@@ -9,6 +9,7 @@ import type { StateWriter } from '../../util/state-writer.ts';
 import { recordDamage, warnOfDamage } from '../store/losses.ts';
 import { textOf, UserStore } from '../store/user-store.ts';
 import { BESIDE_STORE, COPY_FILE, copyTextOf, GroupListCopy } from './group-list-copy.ts';
+import { addChoicesOf, moveOldChoices } from './migrations/old-choices.ts';
 import {
   OldFiles,
   refuseNewer,
@@ -76,10 +77,13 @@ function load(root: string, logger: Logger, writer: StateWriter | null): Loaded 
   const damage = isGone ? ({ tables: 'unknown', remains: [] } as const) : stored?.damage;
   const tables = store.batch(() => {
     if (damage) recordDamage(store, damage);
-    const declared = new SettingsTables(store, copy);
-    if (isFirstMigration && copy !== null && !oldFiles.hasSettings)
-      declared.replaceContent(settingsIn(null, copy));
-    oldFiles.enter(store, declared, copy);
+    const isCopyAlone = isFirstMigration && copy !== null && !oldFiles.hasSettings;
+    const entered = oldFiles.enter(store, copy) ?? (isCopyAlone ? settingsIn(null, copy) : null);
+    const declared = new SettingsTables(store, copy, entered);
+    moveOldChoices(store, declared, entered);
+    if (store.damage.warnings.length > 0)
+      for (const group of copy?.groups ?? [])
+        if (declared.memberships.has(group.ref)) addChoicesOf(group, declared.synced, 'keep');
     // A backup is read in parts, and must keep its work where it has it.
     if (writer !== null) turnOldWorkIntoJobs(store, declared);
     if (damage) store.flush();
@@ -159,6 +163,6 @@ export function backupFilesOf(root: string): ReadonlyMap<string, string> {
   return new Map([
     [SETTINGS_FILE, settingsTextOf(content)],
     [COPY_FILE, copyTextOf(content, 1)],
-    ...serviceFilesOf(store, tables),
+    ...serviceFilesOf(store),
   ]);
 }

@@ -1,16 +1,30 @@
 /** What the settings' tables hold. A new field must be optional, since earlier versions did not write it. */
 import type { DraftTarget, Settings } from '../../../shared/ipc/contract.ts';
-import { notificationLevel, group, key, message, tap, topic } from '../../../shared/ipc/schemas.ts';
+import {
+  notificationLevel,
+  group,
+  key,
+  message,
+  settings,
+  tap,
+  topic,
+} from '../../../shared/ipc/schemas.ts';
 import { TURNED_AWAY_REASONS, TURNED_AWAY_STATES } from '../../../shared/status/turned-away.ts';
 import type { Inferred } from '../../../shared/util/inferred.ts';
+import { closingSchema, origin, SYNCED_SETTINGS } from '../synced/kinds.ts';
 import * as v from 'valibot';
 
 export type Membership = Inferred<typeof membershipSchema>;
 export type GroupPreferences = Inferred<typeof preferencesSchema>;
 export type GroupCaches = Inferred<typeof cachesSchema>;
+export type GroupChoices = Inferred<typeof choicesSchema>;
+export type LocalSettings = Inferred<typeof localSettingsSchema>;
 
-/** A stored group, whose three parts are rows of their own. */
-export type GroupSettings = GroupCaches & GroupPreferences & Membership;
+/** What only this device stores of a group. Its three parts are rows of their own. */
+export type StoredGroup = GroupCaches & GroupPreferences & Membership;
+
+/** A stored group, with the user's choices from the synced table. */
+export type GroupSettings = GroupChoices & StoredGroup;
 
 /** A pending join: what the user entered to join a group that has not answered yet. */
 export type StoredJoin = Inferred<typeof joinSchema>;
@@ -45,14 +59,8 @@ export interface SettingsContent {
 
 const number = v.pipe(v.number(), v.finite());
 
-const origin = v.pipe(v.string(), v.regex(/^[\da-f]{1,64}$/));
-
-export const closingSchema = v.variant('kind', [
-  /** A direct chat that a block has closed at `since`, for good. `isOn`: the block still holds. */
-  v.object({ kind: v.literal('block'), isOn: v.boolean(), at: number, since: number }),
-  /** A group that the one with the origin `successor` replaces. Without `isOn` the user has opened it again. */
-  v.object({ kind: v.literal('succession'), isOn: v.boolean(), at: number, successor: origin }),
-]);
+/** The settings that hold for this device alone. */
+export const localSettingsSchema = v.object(v.omit(settings, SYNCED_SETTINGS).entries);
 
 /** Who this device is in a group, and on which terms: enough to list and reopen it. */
 export const membershipSchema = v.object({
@@ -130,16 +138,10 @@ export const membershipSchema = v.object({
   diverged: v.boolean(),
 });
 
-/** What the user has chosen for a group. */
-export const preferencesSchema = v.object({
-  /** Topics that this user has muted. */
+/** What the user has chosen for a group on any device. No row has this form: it is assembled from the synced table. */
+export const choicesSchema = v.object({
+  /** Topics that this user has muted, the newest last. */
   muted: v.optional(v.array(topic)),
-  /** The user has opened this direct chat again, although these members of other groups are locked out. */
-  openDespite: v.optional(v.array(key)),
-  /** The members whom the user has blocked. Missing until the group has been compared with the list of blocks. */
-  blocked: v.optional(v.array(key)),
-  /** A newer chat with the same person has put this one into the archive. */
-  isSuperseded: v.optional(v.boolean()),
   /** Which messages cause a notification; null follows the global setting. */
   notificationLevel: v.nullable(notificationLevel),
   /** The end of a timed mute, which overrides `notificationLevel`; milliseconds since 1970. */
@@ -147,6 +149,20 @@ export const preferencesSchema = v.object({
   /** When the user pinned it to the top of the group list, milliseconds since 1970. */
   pinnedAt: v.optional(number),
   isArchived: v.optional(v.boolean()),
+});
+
+/** What the user has chosen for a group on this device. */
+export const preferencesSchema = v.object({
+  /** The user has opened this direct chat again, although these members of other groups are locked out. */
+  openDespite: v.optional(v.array(key)),
+  /** The members whom the user has blocked. Missing until the group has been compared with the list of blocks. */
+  blocked: v.optional(v.array(key)),
+  /** A newer chat with the same person has put this one into the archive. */
+  isSuperseded: v.optional(v.boolean()),
+  /** The time of the group's `listPlace`, if the user has archived it on this device. */
+  archivedHereAt: v.optional(number),
+  /** The user is leaving the group, so it notifies of nothing. */
+  isSilenced: v.optional(v.literal(true)),
   isMarkedUnread: v.optional(v.boolean()),
   /** The members at a safety check that was stored without its partner. It shows that the list was the same, and gives no shield. */
   verifiedKeys: v.array(v.string()),

@@ -55,7 +55,7 @@ test('updates to a group survive a restart, and a crash loses only the newest', 
   groups.updateGroupLater('a', { readTo: 7, title: 'Ben and Cleo' });
   expect(openSettingsStore(root, logger).group('a')).toEqual(record('a', 1));
   groups.updateGroupNow('a', { diverged: true });
-  groups.updateGroupNow('a', { notificationLevel: 'off' });
+  groups.choose('a', 'mute', { notificationLevel: 'off' });
   const known = { readTo: 7, title: 'Ben and Cleo', diverged: true, notificationLevel: 'off' };
   expect(openSettingsStore(root, logger).group('a')).toEqual({ ...record('a', 1), ...known });
 });
@@ -74,12 +74,14 @@ test('a page that is reloaded a second after a read mark keeps it', () => {
 test('forgetting a group removes all its state, and no other group', () => {
   const groups = openSettingsStore(root, logger);
   groups.saveGroup(record('a', 1));
-  groups.saveGroup(record('b', 2));
+  groups.saveGroup({ ...record('b', 2), origin: 'bb' });
   groups.saveDraft('a', 'some words');
+  groups.choose('a', 'listPlace', 'archived');
   groups.flush();
   groups.forgetGroup('a');
+  expect(groups.synced.rowsIn('aa')).toEqual([]);
   expect([filesWith(root, '"ref":"a"'), filesWith(root, 'some words')]).toEqual([[], []]);
-  expect(openSettingsStore(root, logger).groups()).toEqual([record('b', 2)]);
+  expect(openSettingsStore(root, logger).groups()).toEqual([{ ...record('b', 2), origin: 'bb' }]);
 });
 
 test('rejects a ref that escapes the groups folder', () => {
@@ -158,12 +160,12 @@ test('with 240 groups, a choice, a draft and a saved message each write one row'
   });
   const copy = readFileSync(join(root, 'lockstep.copy.json'));
   const commit = vi.spyOn(rows, 'commit');
-  groups.updateGroupNow('7', { isArchived: true });
+  groups.choose('7', 'listPlace', 'archived');
   groups.once('tap', () => groups.saveDraft('7', 'words'));
   groups.saveBookmarks(bookmarks.slice(1));
   const tables = commit.mock.calls.map(([, changes]) => changes.map(([table]) => table).join());
   commit.mockRestore();
-  expect(tables).toEqual(['preferences', 'taps,drafts', 'bookmarks']);
+  expect(tables).toEqual(['synced', 'taps,drafts', 'bookmarks']);
   expect(readFileSync(join(root, 'lockstep.copy.json')).equals(copy)).toBe(true);
   expect(openSettingsStore(root, logger).bookmarks()).toEqual(bookmarks.slice(1));
 });
@@ -172,7 +174,7 @@ test('a damaged row of a group costs no other row, and its no to public servers 
   const groups = openSettingsStore(root, logger);
   for (const ref of ['a', 'b']) groups.saveGroup(record(ref, 1));
   groups.updateGroupNow('a', { staysOut: true });
-  groups.updateGroupNow('a', { readTo: 7, isArchived: true });
+  groups.updateGroupNow('a', { readTo: 7, isMarkedUnread: true });
   groups.updateGroupNow('b', { blocked: [], verifiedKeys: ['ben'], readTo: 3 });
   damageRow(root, 'memberships', 'a');
   damageRow(root, 'preferences', 'b');
@@ -183,26 +185,56 @@ test('a damaged row of a group costs no other row, and its no to public servers 
 });
 
 test.each([
-  ['their row', () => damageRow(root, 'settings')],
-  ['the whole file', () => writeFileSync(join(root, 'user.db'), '')],
-])('settings that are lost with %s disclose nothing, also after the next start', (_, harm) => {
+  ['their row', () => damageRow(root, 'settings'), ['settings']],
+  ['the whole file', () => writeFileSync(join(root, 'user.db'), ''), ['settings', 'synced']],
+])(
+  'settings that are lost with %s disclose nothing, also after the next start',
+  (_, harm, lost) => {
+    const before = openSettingsStore(root, logger);
+    before.saveGroup(record('a', 1));
+    before.saveSettings({ ...before.settings(), readReceipts: false });
+    before.flush();
+    harm();
+    const off = {
+      readReceipts: false,
+      typingIndicators: false,
+      nearby: false,
+      notificationPreviews: false,
+    };
+    for (const reported of [lost, []]) {
+      const store = openSettingsStore(root, logger);
+      expect(store.settings()).toMatchObject(off);
+      expect(store.groups()).toEqual([record('a', 1)]);
+      expect(store.damage.warnings.map(({ about }) => about)).toEqual(reported);
+    }
+  },
+);
+
+test('after a damaged synced row, the privacy settings without a row are off, and a mute is that of the copy', () => {
   const before = openSettingsStore(root, logger);
   before.saveGroup(record('a', 1));
-  before.saveSettings({ ...before.settings(), readReceipts: false });
+  before.saveSettings({ ...before.settings(), readReceipts: false, linkPreviews: true });
+  before.choose('a', 'mute', { notificationLevel: 'off' });
   before.flush();
-  harm();
-  const off = {
-    readReceipts: false,
-    typingIndicators: false,
-    nearby: false,
-    notificationPreviews: false,
-  };
-  for (const reported of [['settings'], []]) {
-    const store = openSettingsStore(root, logger);
-    expect(store.settings()).toMatchObject(off);
-    expect(store.groups()).toEqual([record('a', 1)]);
-    expect(store.damage.warnings.map(({ about }) => about)).toEqual(reported);
-  }
+  for (const key of ['person/readReceipts/', 'aa/mute/']) damageRow(root, 'synced', key);
+  const store = openSettingsStore(root, logger);
+  store.synced.receive([['person/readReceipts/', { value: true, at: Date.now() - 60_000 }]]);
+  const settings = { readReceipts: false, typingIndicators: false, linkPreviews: true };
+  expect(store.settings()).toMatchObject(settings);
+  expect(store.group('a').notificationLevel).toBe('off');
+});
+
+test('a choice that the disk refuses is taken back, with what is assembled from it', () => {
+  const store = openSettingsStore(root, logger);
+  store.saveGroup(record('a', 1));
+  const before = [store.group('a'), store.settings()];
+  refuseCommits(root);
+  store.store.transact(() => {
+    store.choose('a', 'listPlace', 'pinned');
+    store.saveSettings({ ...store.settings(), readReceipts: false });
+    expect([store.group('a').pinnedAt > 0, store.settings().readReceipts]).toEqual([true, false]);
+  });
+  expect([store.group('a'), store.settings()]).toEqual(before);
 });
 
 test('a damaged backup is set aside, and written anew', () => {

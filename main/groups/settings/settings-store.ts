@@ -4,35 +4,33 @@
  */
 import { crypto } from '#platform/crypto';
 import { files } from '#platform/files';
-import {
-  DEFAULT_SETTINGS,
-  type DraftScope,
-  type DraftTarget,
-  type GroupRef,
-  type Settings,
-} from '../../../shared/ipc/contract.ts';
+import type { DraftScope, DraftTarget, GroupRef, Settings } from '../../../shared/ipc/contract.ts';
 import type { EarlyMessage } from '../../../shared/mailbox/early-message.ts';
-import type { TopicId } from '../../../shared/model.ts';
 import { type TapId, TAPS_REMEMBERED } from '../../../shared/taps.ts';
+import { wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { DamageWarnings } from '../store/damage-warnings.ts';
 import type { UserStore } from '../store/user-store.ts';
+import { type KindName, ONLY, type ValueOf } from '../synced/kinds.ts';
+import { rowOf, type SyncedValues } from '../synced/synced-values.ts';
 import { type DataRoot, openDataRoot } from './data-root.ts';
 import { draftKey, scopesWithEntry } from './draft-keys.ts';
 import type { GroupListCopy } from './group-list-copy.ts';
+import { addChoicesOf } from './migrations/old-choices.ts';
 import type {
   Bookmark,
   GroupSettings,
+  StoredGroup,
   StoredJoin,
   SettingsContent,
   WindowBounds,
 } from './settings-schema.ts';
-import { ONLY, type SettingsTables } from './settings-tables.ts';
+import type { SettingsTables } from './settings-tables.ts';
 import { StateWriter } from '../../util/state-writer.ts';
 import { readSpareEntry, saveSpareEntry } from './spare-entries.ts';
 
-export type GroupSettingsPatch = Partial<Omit<GroupSettings, 'ref' | 'origin'>>;
+export type GroupSettingsPatch = Partial<Omit<StoredGroup, 'ref' | 'origin'>>;
 
 /** Delay from a change to its write, so that a burst of keystrokes causes one write. */
 const WRITE_DELAY_MS = 250;
@@ -45,6 +43,7 @@ type SettingsListener = (now: Settings, before: Settings) => void;
 export class SettingsStore {
   /** Holds the settings, and the tables of the user's services. */
   readonly store: UserStore;
+  readonly synced: SyncedValues;
   /** Warnings about the damaged data in this data root that belongs to no group. */
   readonly damage: DamageWarnings;
   /** Writes the store and all files of state in this data root. The groups' peers have children of it. */
@@ -57,6 +56,8 @@ export class SettingsStore {
   #isNew: boolean;
   #onAllowed = (): void => {};
   readonly #settingsListeners: SettingsListener[] = [];
+  /** The settings of which the listeners have last heard. */
+  #announced: Settings;
 
   constructor({ copy, isNew, root, store, tables }: DataRoot, writer: StateWriter) {
     this.store = store;
@@ -66,6 +67,12 @@ export class SettingsStore {
     this.#tables = tables;
     this.#copy = copy;
     this.#isNew = isNew;
+    this.#announced = this.settings();
+    this.synced = tables.synced;
+    this.synced.onReceived(() => {
+      copy.markOutdated();
+      if (!isDeepEqual(this.settings(), this.#announced)) this.#announceSettings();
+    });
   }
 
   /** Known groups, most recently opened first. */
@@ -92,7 +99,7 @@ export class SettingsStore {
   }
 
   settings(): Settings {
-    return this.#tables.settings.get(ONLY) ?? DEFAULT_SETTINGS;
+    return this.#tables.settings();
   }
 
   /** Whether the user has agreed to public servers: see main/peer/reach/README.md. */
@@ -155,7 +162,7 @@ export class SettingsStore {
   }
 
   /** Adds or updates a group, and ends its pending join. Writes synchronously. */
-  saveGroup(stored: GroupSettings): void {
+  saveGroup(stored: StoredGroup): void {
     const { ref } = stored;
     const known = this.group(ref);
     if (isDeepEqual(known, stored)) return;
@@ -166,9 +173,28 @@ export class SettingsStore {
       if (isMembershipChanged || wasJoining) this.#copy.write();
       else this.#copy.markOutdated();
     });
+    this.#saveSpareEntry(ref, known === null);
+  }
+
+  /** Stores the user's choice about a known group, unless it holds already. See `SyncedValues.replace` for `at`. Writes synchronously. */
+  choose<Name extends KindName>(
+    ref: GroupRef,
+    kind: Name,
+    value: ValueOf<Name>,
+    { at = wallNow(), id = ONLY } = {},
+  ): void {
+    const origin = this.group(ref)?.origin;
+    if (origin === undefined || isDeepEqual(this.synced.get(origin, kind, id)?.value, value))
+      return;
+    this.synced.replace(rowOf(origin, kind, id, { value, at }));
+    this.#copy.markOutdated();
+    this.#saveSpareEntry(ref, false);
+  }
+
+  #saveSpareEntry(ref: GroupRef, isNew: boolean): void {
     this.store.afterwards(() => {
       const group = this.group(ref);
-      const isNeeded = known === null && this.writer.unsaved.length > 0;
+      const isNeeded = isNew && this.writer.unsaved.length > 0;
       if (group !== null) saveSpareEntry(this.folderOf(ref), group, isNeeded);
     });
   }
@@ -179,7 +205,10 @@ export class SettingsStore {
     // The folder may have been set aside under another name, or the user has joined that group again.
     if (spare?.ref !== name || this.groups().some(({ origin }) => origin === spare.origin))
       return null;
-    this.saveGroup(spare);
+    this.store.batch(() => {
+      addChoicesOf(spare, this.synced, 'keep');
+      this.saveGroup(spare);
+    });
     return spare;
   }
 
@@ -197,7 +226,7 @@ export class SettingsStore {
     });
   }
 
-  /** Removes a group with its drafts and bookmarks. Writes synchronously. */
+  /** Removes a group with its drafts, bookmarks and synced values. Writes synchronously. */
   forgetGroup(ref: GroupRef): void {
     this.#changeWithCopy(() => {
       for (const scope of this.draftScopes(ref)) {
@@ -205,9 +234,12 @@ export class SettingsStore {
         this.saveDraftTarget(ref, null, scope);
       }
       this.saveEarlyMessages(ref, []);
-      if (this.group(ref) === null) return false;
+      const origin = this.group(ref)?.origin;
+      if (origin === undefined) return false;
       this.saveBookmarks(this.bookmarks().filter(({ group }) => group !== ref));
       this.#tables.deleteGroup(ref);
+      if (!this.groups().some((other) => other.origin === origin))
+        this.synced.forget(({ scope }) => scope === origin);
       return true;
     });
   }
@@ -243,22 +275,22 @@ export class SettingsStore {
     this.#copy.markOutdated();
   }
 
-  muteTopic(ref: GroupRef, topic: TopicId, isMuted: boolean): void {
-    const others = this.group(ref)?.muted?.filter((id) => id !== topic) ?? [];
-    this.updateGroupNow(ref, { muted: isMuted ? [...others, topic] : others });
-  }
-
   /** Writes synchronously: a page closes without a last write. */
   saveSettings(settings: Settings): void {
-    const before = this.settings();
-    this.#tables.settings.set(ONLY, settings);
+    this.store.batch(() => this.#tables.setSettings(settings));
     this.#copy.markOutdated();
+    this.#announceSettings();
+  }
+
+  #announceSettings(): void {
     this.store.afterwards(() => {
-      for (const listener of this.#settingsListeners) listener(this.settings(), before);
+      const [now, before] = [this.settings(), this.#announced];
+      this.#announced = now;
+      for (const listener of this.#settingsListeners) listener(now, before);
     });
   }
 
-  /** Calls `listener` after the commit of each {@link saveSettings}: for the user's choice here, and for one on another of their devices. */
+  /** Calls `listener` after the commit of each {@link saveSettings}, and of a setting that another of the user's devices has changed. */
   onSettingsSaved(listener: SettingsListener): void {
     this.#settingsListeners.push(listener);
   }

@@ -5,30 +5,51 @@ import {
   type GroupRef,
   type Settings,
 } from '../../../shared/ipc/contract.ts';
-import { draftTarget, settings } from '../../../shared/ipc/schemas.ts';
+import { draftTarget } from '../../../shared/ipc/schemas.ts';
+import { lazyFor } from '../../../shared/util/lazy.ts';
+import { wallNow } from '../../util/clock.ts';
 import { Table, type TableSpec } from '../store/table.ts';
 import type { UserStore } from '../store/user-store.ts';
+import { ONLY, SYNCED_SETTINGS } from '../synced/kinds.ts';
+import { PERSON, type Row, rowOf, SyncedValues } from '../synced/synced-values.ts';
 import {
   type Bookmark,
   bookmarkSchema,
   cachesSchema,
   earlySchema,
   type GroupCaches,
+  type GroupChoices,
   type GroupPreferences,
   type GroupSettings,
   joinSchema,
+  type LocalSettings,
+  localSettingsSchema,
   type Membership,
   membershipSchema,
   preferencesSchema,
   type SettingsContent,
+  type StoredGroup,
   type StoredJoin,
   type WindowBounds,
   windowBoundsSchema,
 } from './settings-schema.ts';
 import * as v from 'valibot';
 
-/** The key in a table of one row. */
-export const ONLY = '';
+/** The tables that a backup carries as `lockstep.json`. */
+export const SETTINGS_TABLES = [
+  'memberships',
+  'preferences',
+  'caches',
+  'joins',
+  'drafts',
+  'draftTargets',
+  'early',
+  'settings',
+  'windowBounds',
+  'flags',
+  'taps',
+  'bookmarks',
+] as const;
 
 /** The privacy settings after a loss: the copy may predate the user's last opt-out. */
 export const STRICTEST_PRIVACY: Partial<Settings> = {
@@ -41,15 +62,14 @@ export const STRICTEST_PRIVACY: Partial<Settings> = {
   linkPreviews: false,
 };
 
-const NO_PREFERENCES: GroupPreferences = { notificationLevel: null, verifiedKeys: [] };
+const NO_PREFERENCES: GroupPreferences = { verifiedKeys: [] };
 const NO_CACHES: GroupCaches = { openedAt: 0, activeAt: 0, readTo: null, people: {} };
 
 const placedBookmarkSchema = v.object({ bookmark: bookmarkSchema, place: v.number() });
 type PlacedBookmark = { readonly bookmark: Bookmark; readonly place: number };
 
 export class SettingsTables {
-  /** Of all these tables. */
-  readonly names: string[] = [];
+  readonly synced: SyncedValues;
   /** By `GroupRef`, like the next three. */
   readonly memberships: Table<Membership>;
   readonly #preferences: Table<GroupPreferences>;
@@ -61,32 +81,39 @@ export class SettingsTables {
   readonly draftTargets: Table<DraftTarget>;
   /** Messages to send after admission, by the group id in the invite, or by the group's ref if there is no invite. */
   readonly early: Table<SettingsContent['early'][string]>;
-  readonly settings: Table<Settings>;
+  readonly #settings: Table<LocalSettings>;
   readonly windowBounds: Table<WindowBounds>;
   /** `allowsPublicServers`, `closingExplained` and `hasStarted`. Each has a row once it holds. */
   readonly flags: Table<true>;
   /** The ids of the latest taps that have changed a draft or queued an early message, oldest first. */
   readonly taps: Table<readonly string[]>;
   readonly #bookmarks: Table<PlacedBookmark>;
-  readonly #store: UserStore;
   /** Keeps a group's object the same while its rows are. */
   readonly #joined = new WeakMap<Membership, { parts: readonly object[]; group: GroupSettings }>();
+  readonly #choices = new WeakMap<readonly Row[], GroupChoices>();
+  /** Keeps the settings' object the same while their row and the person's synced rows are. */
+  readonly #settingsOf = lazyFor((local: LocalSettings) =>
+    lazyFor<readonly Row[], Settings>(() => {
+      const synced = SYNCED_SETTINGS.map((name) => [
+        name,
+        this.synced.get(PERSON, name)?.value ?? DEFAULT_SETTINGS[name],
+      ]);
+      return { ...local, ...Object.fromEntries(synced) } as Settings;
+    }),
+  );
 
-  /** `copy` is the copy of the group list, which may be outdated. */
-  constructor(store: UserStore, copy: SettingsContent | null) {
+  /** Call it within a scope of the store. `copy` is the copy of the group list, which may be outdated. `entered` replaces what the tables hold. */
+  constructor(store: UserStore, copy: SettingsContent | null, entered: SettingsContent | null) {
     const table = <Value>(
-      name: string,
+      name: (typeof SETTINGS_TABLES)[number],
       schema: TableSpec<Value>['schema'],
       failSafe: TableSpec<Value>['failSafe'] = () => [],
       holdsUnsentText = false,
-    ): Table<Value> => {
-      this.names.push(name);
-      return new Table(store, { name, schema, about: 'settings', failSafe, holdsUnsentText });
-    };
+    ): Table<Value> =>
+      new Table(store, { name, schema, about: 'settings', failSafe, holdsUnsentText });
     const { bookmarks = [], groups = [], joins = [] } = copy ?? {};
     const ofEachGroup = <Part>(partOf: (copied?: GroupSettings) => Part): [GroupRef, Part][] =>
       this.memberships.keys().map((ref) => [ref, partOf(groups.find((one) => one.ref === ref))]);
-    this.#store = store;
     this.memberships = table<Membership>('memberships', membershipSchema, () =>
       groups.map((group) => [group.ref, pick(group, membershipSchema)]),
     );
@@ -106,7 +133,8 @@ export class SettingsTables {
     this.drafts = table('drafts', v.string(), undefined, true);
     this.draftTargets = table<DraftTarget>('draftTargets', draftTarget, undefined, true);
     this.early = table<SettingsContent['early'][string]>('early', earlySchema, undefined, true);
-    this.settings = table<Settings>('settings', v.object(settings.entries), () => [
+    // The lost row may have been an old one with the synced settings, so this one has them too. `moveOldChoices` takes them out.
+    this.#settings = table<LocalSettings>('settings', localSettingsSchema, () => [
       [ONLY, { ...(copy?.settings ?? DEFAULT_SETTINGS), ...STRICTEST_PRIVACY }],
     ]);
     this.windowBounds = table<WindowBounds>('windowBounds', windowBoundsSchema);
@@ -115,18 +143,70 @@ export class SettingsTables {
     this.#bookmarks = table<PlacedBookmark>('bookmarks', placedBookmarkSchema, () =>
       bookmarks.map((bookmark, place) => [keyOf(bookmark), { bookmark, place }]),
     );
+    if (entered !== null) this.#replaceContent(entered);
+    this.synced = new SyncedValues(store, () => this.#syncedFailSafe());
+  }
+
+  /** Each group's preferences list whom it folds away. The strictest settings are stamped now, since a lost opt-out may not have been sent. */
+  #syncedFailSafe(): readonly Row[] {
+    const blocks = this.memberships.values().flatMap(({ closing, origin, ref }) => {
+      const blocked = closing?.kind === 'block' ? [] : (this.#preferences.get(ref)?.blocked ?? []);
+      return blocked.map((person) => rowOf(origin, 'block', person, { value: true, at: 1 }));
+    });
+    const strictest = SYNCED_SETTINGS.flatMap((name) => {
+      const value = STRICTEST_PRIVACY[name];
+      return value === undefined ? [] : [rowOf(PERSON, name, ONLY, { value, at: wallNow() })];
+    });
+    return [...blocks, ...strictest];
+  }
+
+  settings(): Settings {
+    return this.#settingsOf(this.#settings.get(ONLY) ?? DEFAULT_SETTINGS)(
+      this.synced.rowsIn(PERSON),
+    );
+  }
+
+  /** Call it within a scope of the store. */
+  setSettings(settings: Settings): void {
+    const before = this.settings();
+    this.#settings.set(ONLY, pick(settings, localSettingsSchema));
+    for (const name of SYNCED_SETTINGS)
+      if (settings[name] !== before[name]) this.synced.set(PERSON, name, ONLY, settings[name]);
   }
 
   group(ref: GroupRef): GroupSettings | null {
     const membership = this.memberships.get(ref);
     if (membership === undefined) return null;
-    const preferences = this.#preferences.get(ref) ?? NO_PREFERENCES;
-    const caches = this.#caches.get(ref) ?? NO_CACHES;
+    const parts = [
+      this.#choicesIn(membership.origin),
+      this.#preferences.get(ref) ?? NO_PREFERENCES,
+      this.#caches.get(ref) ?? NO_CACHES,
+    ] as const;
     const known = this.#joined.get(membership);
-    if (known?.parts[0] === preferences && known.parts[1] === caches) return known.group;
-    const group = { ...membership, ...preferences, ...caches };
-    this.#joined.set(membership, { parts: [preferences, caches], group });
+    if (known?.parts.every((part, i) => part === parts[i]) === true) return known.group;
+    const [choices, preferences, caches] = parts;
+    const group = { ...membership, ...choices, ...preferences, ...caches };
+    if (group.isSilenced === true) group.notificationLevel = 'off';
+    this.#joined.set(membership, { parts, group });
     return group;
+  }
+
+  #choicesIn(origin: string): GroupChoices {
+    const { synced } = this;
+    const known = this.#choices.get(synced.rowsIn(origin));
+    if (known !== undefined) return known;
+    const { mutedUntil, notificationLevel = null } = synced.get(origin, 'mute')?.value ?? {};
+    const place = synced.get(origin, 'listPlace');
+    const muted = synced.all('mutedTopic', origin).filter(({ value }) => value);
+    const choices = {
+      notificationLevel,
+      ...(mutedUntil !== undefined && { mutedUntil }),
+      ...(muted.length > 0 && { muted: muted.sort((a, b) => a.at - b.at).map(({ id }) => id) }),
+      ...(place?.value === 'pinned' && { pinnedAt: place.at }),
+      ...(place?.value === 'archived' && { isArchived: true }),
+    };
+    this.#choices.set(synced.rowsIn(origin), choices);
+    return choices;
   }
 
   groups(): GroupSettings[] {
@@ -134,7 +214,7 @@ export class SettingsTables {
   }
 
   /** Call it within a scope of the store, like {@link deleteGroup}. Returns whether the membership has changed. */
-  setGroup(group: GroupSettings): boolean {
+  setGroup(group: StoredGroup): boolean {
     this.#preferences.set(group.ref, pick(group, preferencesSchema));
     this.#caches.set(group.ref, pick(group, cachesSchema));
     return this.memberships.set(group.ref, pick(group, membershipSchema));
@@ -165,7 +245,7 @@ export class SettingsTables {
     return {
       groups: this.groups(),
       joins: this.joins.values(),
-      settings: this.settings.get(ONLY) ?? DEFAULT_SETTINGS,
+      settings: this.settings(),
       drafts: Object.fromEntries(this.drafts.entries()),
       draftTargets: Object.fromEntries(this.draftTargets.entries()),
       early: Object.fromEntries(this.early.entries()),
@@ -177,21 +257,20 @@ export class SettingsTables {
     };
   }
 
-  replaceContent(content: SettingsContent): void {
-    this.#store.batch(() => {
-      const refs = new Set(content.groups.map(({ ref }) => ref));
-      for (const ref of this.memberships.keys()) if (!refs.has(ref)) this.deleteGroup(ref);
-      for (const group of content.groups) this.setGroup(group);
-      this.joins.replace(content.joins.map((join) => [join.ref, join]));
-      this.settings.set(ONLY, content.settings);
-      this.drafts.replace(Object.entries(content.drafts));
-      this.draftTargets.replace(Object.entries(content.draftTargets));
-      this.early.replace(Object.entries(content.early));
-      this.windowBounds.set(ONLY, content.windowBounds ?? undefined);
-      this.flags.replace(flagsOf(content));
-      this.setBookmarks(content.bookmarks ?? []);
-      this.taps.set(ONLY, content.taps);
-    });
+  /** Leaves the synced choices in `content` to `moveOldChoices`. */
+  #replaceContent(content: SettingsContent): void {
+    const refs = new Set(content.groups.map(({ ref }) => ref));
+    for (const ref of this.memberships.keys()) if (!refs.has(ref)) this.deleteGroup(ref);
+    for (const group of content.groups) this.setGroup(group);
+    this.joins.replace(content.joins.map((join) => [join.ref, join]));
+    this.#settings.set(ONLY, pick(content.settings, localSettingsSchema));
+    this.drafts.replace(Object.entries(content.drafts));
+    this.draftTargets.replace(Object.entries(content.draftTargets));
+    this.early.replace(Object.entries(content.early));
+    this.windowBounds.set(ONLY, content.windowBounds ?? undefined);
+    this.flags.replace(flagsOf(content));
+    this.setBookmarks(content.bookmarks ?? []);
+    this.taps.set(ONLY, content.taps);
   }
 }
 

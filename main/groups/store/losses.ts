@@ -68,12 +68,16 @@ export function dropRemains(store: UserStore, table: string): void {
     if (key.startsWith(`${table}/`)) store.put(REMAINS, key, undefined);
 }
 
+export function hasWarnedOf({ damage }: UserStore, about: string): boolean {
+  return damage.warnings.some((warning) => warning.about === about);
+}
+
 /** Tells the user, once for each subject. `about` selects the text that says what is lost. */
-export function warnOfDamage({ damage, logger }: UserStore, about: string): void {
-  if (damage.warnings.some((warning) => warning.about === about)) return;
-  logger.warn('state-damaged', { about });
+export function warnOfDamage(store: UserStore, about: string): void {
+  if (hasWarnedOf(store, about)) return;
+  store.logger.warn('state-damaged', { about });
   const message = `Stored data is damaged or unreadable (${about}). The app goes on without it.`;
-  damage.report({ code: 'DAMAGED', message, fatal: false, about });
+  store.damage.report({ code: 'DAMAGED', message, fatal: false, about });
 }
 
 /** Whether a table has or had rows. It needs none of the code of the table's service. */

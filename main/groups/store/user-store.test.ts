@@ -220,7 +220,7 @@ test('a file that is deleted while the app runs is written anew from memory', ()
 
 test('a newer version’s store is refused unchanged', () => {
   rows.rewrite(root, [
-    ['store', 'version', '2'],
+    ['store', 'version', '3'],
     ['memberships', 'a', '"other"'],
   ]);
   const before = readFileSync(join(root, 'user.db'));

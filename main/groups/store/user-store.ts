@@ -34,7 +34,7 @@ export class NewerDataError extends Error {
 export const PROGRESS_DELAY_MS = 1_000;
 
 /** Raise it if this version would misread, or lose, what the next one stores. */
-const VERSION = 1;
+const VERSION = 2;
 export const VERSION_TABLE = 'store';
 const VERSION_ROW = [VERSION_TABLE, 'version'] as const;
 
@@ -70,8 +70,11 @@ export class UserStore {
     for (const [table, key, text] of stored?.rows ?? [])
       mapIn(this.#tables, table).set(key, { text });
     const [table, key] = VERSION_ROW;
-    if (Number(this.cells(table).get(key)?.text) > VERSION) throw new NewerDataError();
-    if (!this.#isStored) mapIn(this.#tables, table).set(key, { value: VERSION });
+    const version = this.cells(table).get(key);
+    if (Number(version?.text) > VERSION) throw new NewerDataError();
+    mapIn(this.#tables, table).set(key, { value: VERSION });
+    // The next commit raises an earlier version.
+    if (this.#isStored) mapIn(this.#dirty, table).set(key, version);
   }
 
   /** False until the first commit, and from the finding of damage until the next one. */

@@ -7,7 +7,6 @@ import { SILENT, temporaryFolder } from '../../peer/testing/peers.ts';
 import { ChatFinder } from '../direct/chat-finder.ts';
 import { DirectInbox } from '../direct/direct-inbox.ts';
 import { DirectStore } from '../direct/direct-store.ts';
-import { SyncedValues } from '../synced/synced-values.ts';
 import { nameOf } from './address-book.ts';
 
 const GROUPS = ['club', 'choir', 'chess'];
@@ -18,8 +17,8 @@ function world() {
   const members = new Map(GROUPS.map((group) => [group, []]));
   const joined = new Set(GROUPS);
   const settingsStore = openSettingsStore(temporaryFolder(), SILENT);
-  const synced = new SyncedValues(settingsStore);
-  const store = new DirectStore({ settingsStore }, synced);
+  const { synced } = settingsStore;
+  const store = new DirectStore({ settingsStore });
   const sessionOf = (ref) => {
     const others = members.get(ref);
     const all = [{ key: 'self', name: 'Me' }, ...others].map((one, id) => ({ id, ...one }));
@@ -32,7 +31,7 @@ function world() {
   };
   const finder = () =>
     new ChatFinder({ manager: { list: () => [...joined].map(sessionOf) }, directStore: store });
-  const inbox = new DirectInbox(store, finder, () => {}, { settingsStore, synced });
+  const inbox = new DirectInbox(store, finder, () => {}, { settingsStore });
   const present = () =>
     [...joined].flatMap((group) =>
       members.get(group).flatMap((one) => (one.departed ? [] : { group, member: one })),

@@ -14,7 +14,7 @@ import { isDeepEqual } from '../../util/deep-equal.ts';
 import { indexed } from '../../util/indexed.ts';
 import { type ActiveMembership, rankedForDelivery } from './active-membership.ts';
 import { isLostDevice, markOf } from './identity.ts';
-import { lastWriteOf } from './last-writer-wins.ts';
+import { lastWriteOf } from '../../groups/synced/last-writer-wins.ts';
 import { type Contact, type StoredContact } from './through-carrier.ts';
 
 /** One human in each group that they share with the user. */

@@ -4,8 +4,8 @@ import { integer, key, shortString, link, message, topic } from '../../../shared
 import { NAME_BYTES_MAX, TIME_MAX } from '../../../shared/model.ts';
 import { membershipSchema } from '../../groups/settings/settings-schema.ts';
 import { encodeNote } from '../common/note-format.ts';
-import { oldChoices, rowsOfChoices } from '../synced/old-formats.ts';
-import { rowsSchema } from '../synced/synced-values.ts';
+import { oldChoices, rowsOfChoices } from '../../groups/synced/old-formats.ts';
+import { rowsSchema } from '../../groups/synced/synced-values.ts';
 import * as v from 'valibot';
 import type { Inferred } from '../../../shared/util/inferred.ts';
 import { parseDeviceLink } from '../../peer/keys/invite.ts';

@@ -6,7 +6,6 @@ import type { Result } from '../../../shared/util/result.ts';
 import type { PeerHandleOpener } from '../../groups/peer-handle/peer-handle.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import type { OpenWindows } from '../common/windows.ts';
-import type { SyncedLabels } from '../synced/kinds.ts';
 
 /** The folder name of the temporary pairing group. Real group refs have no dot, so no request can name it, and backups skip it. */
 export const PAIRING_REF: GroupRef = 'pairing.tmp';
@@ -28,7 +27,8 @@ export interface DeviceServiceDeps extends ServiceDeps {
     readonly isServing: (ref: GroupRef) => boolean;
     readonly serve: (ref: GroupRef) => Promise<Result<string, PeerError>>;
   } | null;
-  readonly labels: SyncedLabels;
+  /** See `Labels`. */
+  readonly labels: { readonly settlesInMs: number; declareIn(origin: string): void };
   readonly windows: OpenWindows;
   /** The public keys of the recovery files that open this group. The synced values are sealed for them too. */
   readonly recoveryBoxesOf: (ref: GroupRef) => readonly string[];

@@ -15,8 +15,7 @@ import { ALL_INTERFACES } from '../../util/addresses.ts';
 import { notReady } from '../../groups/error-text.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
-import { syncedValuesOf } from '../synced/open.ts';
-import type { Row } from '../synced/synced-values.ts';
+import type { Row } from '../../groups/synced/synced-values.ts';
 import { ValueSync } from './value-sync.ts';
 import { aliasesOf, listDevices } from './device-list.ts';
 import { type DeviceProfile, type GroupOffer, inviteKeyOf } from './device-note.ts';
@@ -56,9 +55,8 @@ export class DeviceService implements Handlers<typeof DEVICE_REQUESTS> {
 
   constructor(options: DeviceServiceDeps) {
     const { defaultName, host = ALL_INTERFACES } = options;
-    const synced = syncedValuesOf(options.settingsStore);
     this.#deviceStore = new DeviceStore(options, createLocalDevice(options, defaultName));
-    const base = { ...options, host, deviceStore: this.#deviceStore, synced };
+    const base = { ...options, host, deviceStore: this.#deviceStore };
     const syncedGroups = new SyncedGroups(base);
     this.valueSync = new ValueSync({ ...base, syncedGroups });
     this.#deps = { ...base, syncedGroups, valueSync: this.valueSync };

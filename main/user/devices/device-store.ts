@@ -34,8 +34,6 @@ const groupStateSchema = v.object({
   issued: v.record(v.string(), installationId),
   /** See `GroupOffer.offeredBy`. Empty if the user has asked for the group, here or on a device that has linked this one. */
   offeredBy: v.array(installationId),
-  /** The synced values that the table has about this group have yet to be applied to this membership. */
-  isFresh: v.optional(v.boolean()),
   /** The state that was last sent to the other devices. */
   told: v.object({
     keys: v.array(v.string()),
@@ -107,7 +105,6 @@ const FRESH_GROUP: GroupSyncState = {
   keys: {},
   issued: {},
   offeredBy: [],
-  isFresh: true,
   told: { keys: [], version: 0, marks: { readTo: 0 }, activeAt: 0 },
 };
 

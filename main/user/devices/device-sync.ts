@@ -4,7 +4,7 @@ import { canPostMail } from '../../../shared/mailbox/availability.ts';
 import { Alarm, allInTimeSlices } from '../../util/clock.ts';
 import { type ParsedNote, NoteBus } from '../common/note-bus.ts';
 import { Reconciler } from '../common/reconciler.ts';
-import { rowsOfChoices } from '../synced/old-formats.ts';
+import { rowsOfChoices } from '../../groups/synced/old-formats.ts';
 import { type DeviceNote, deviceNote, withProvenance } from './device-note.ts';
 import { inviteMissingDevices, revokeUnneededInvites } from './group-offers.ts';
 import type { DeviceContext, SyncedGroup } from './synced-groups.ts';

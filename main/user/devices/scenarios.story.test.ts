@@ -15,6 +15,7 @@ import {
   valueOf,
 } from '../../peer/testing/peers.ts';
 import { startTestRelay } from '../../server/testing/test-relay.ts';
+import { sleep } from '../../util/clock.ts';
 import { runCommand } from '../../groups/peer-handle/run-command.ts';
 import { encodeNote } from '../common/note-format.ts';
 import { linkedApp, TestApp, untilInStep } from './testing/apps.ts';
@@ -165,6 +166,8 @@ describe('staying in step', () => {
     await laptop.quit();
     await desktop.start();
     await until(() => desktop.group('Choir'));
+    // A story's clock stands still while apps quit and start.
+    await sleep(1_000);
     await act(desktop, 'calls');
     await laptop.start();
     await until(() => {

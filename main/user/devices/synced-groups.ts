@@ -6,7 +6,7 @@ import { devicesOf, personKeyOf } from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { GroupSettings } from '../../groups/settings/settings-schema.ts';
 import { type ActiveMembership, activeMembershipOf } from '../common/active-membership.ts';
-import type { Row, SyncedValues } from '../synced/synced-values.ts';
+import type { Row } from '../../groups/synced/synced-values.ts';
 import type { DeviceProfile } from './device-note.ts';
 import type { DeviceServiceDeps } from './device-service-deps.ts';
 import type { DeviceStore, GroupSyncState } from './device-store.ts';
@@ -41,7 +41,6 @@ export interface DeviceContext extends DeviceServiceDeps {
   readonly host: string;
   readonly deviceStore: DeviceStore;
   readonly syncedGroups: SyncedGroups;
-  readonly synced: SyncedValues;
   readonly valueSync: ValueExchange;
 }
 

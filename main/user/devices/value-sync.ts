@@ -1,4 +1,4 @@
-/** The one sender and the one receiver of synced values. ../synced/README.md says where each value travels. */
+/** The one sender and the one receiver of synced values. ../../groups/synced/README.md says where each value travels. */
 import { sha256 } from '../../peer/keys/identity.ts';
 import { NOTE_BYTES_MAX } from '../../peer/note.ts';
 import { hexOf } from '../../util/bytes.ts';
@@ -9,9 +9,15 @@ import { encodeNote } from '../common/note-format.ts';
 import type { DeviceNote } from './device-note.ts';
 import type { DeviceContext, SyncedGroup, UserDevice, ValueExchange } from './synced-groups.ts';
 import type { Trust } from './trust.ts';
-import { kindNamed } from '../synced/kinds.ts';
-import { applyToApp, type Context, isMirrored, readFromApp } from '../synced/mirror.ts';
-import { PERSON, placeOf, type Row } from '../synced/synced-values.ts';
+import { ONLY, OFFERED_KINDS, PROFILE_KINDS } from '../../groups/synced/kinds.ts';
+import {
+  PERSON,
+  placeOf,
+  type Row,
+  rowOf,
+  type SyncedValues,
+} from '../../groups/synced/synced-values.ts';
+import { UNKNOWN_CHOICE_AT } from '../common/staying-out.ts';
 
 type About = 'group' | 'person';
 
@@ -25,16 +31,15 @@ type Deps = Omit<DeviceContext, 'valueSync'>;
 
 export class ValueSync implements ValueExchange {
   readonly #deps: Deps;
-  readonly #app: Context;
+  readonly #synced: SyncedValues;
   /** A digest for each array of `SyncedValues.rowsIn`, which a change replaces. */
   readonly #digests = new WeakMap<readonly Row[], string>();
   #sending: Promise<unknown> = Promise.resolve();
   #sentRevision = -1;
 
   constructor(deps: Deps) {
-    const { labels, manager, settingsStore, synced } = deps;
     this.#deps = deps;
-    this.#app = { labels, manager, settingsStore, synced };
+    this.#synced = deps.settingsStore.synced;
   }
 
   /** Writes the notes that are due, after those of an earlier call. Resolves with whether there were any. */
@@ -46,13 +51,15 @@ export class ValueSync implements ValueExchange {
 
   /** Like {@link send}, if the table has changed since the last call. */
   async sendChanges(): Promise<void> {
-    await (this.#deps.synced.revision === this.#sentRevision ? this.#sending : this.send());
+    await (this.#synced.revision === this.#sentRevision ? this.#sending : this.send());
   }
 
   /** What a device needs as soon as it joins this group. The rest follows in a note. */
   offeredIn(group: SyncedGroup): readonly Row[] {
-    this.#read([group]);
-    return [...this.#personPart().rows, ...this.#groupPart(group).rows].filter(isMirrored);
+    this.#declareIn([group]);
+    return [...this.#personPart().rows, ...this.#groupPart(group).rows].filter(
+      ([key]) => placeOf(key).kind in OFFERED_KINDS,
+    );
   }
 
   /**
@@ -60,20 +67,18 @@ export class ValueSync implements ValueExchange {
    * wrote them. With their `author`, they are not sent back.
    */
   receive(rows: readonly Row[], group: SyncedGroup | null, author?: UserDevice): void {
-    const { settingsStore, synced, syncedGroups } = this.#deps;
+    const { settingsStore, syncedGroups } = this.#deps;
     if (rows.length === 0) return;
     const isTrusted = group?.syncState.offeredBy.every(syncedGroups.trust().trusts) === true;
     const believed = rows.filter(([key]) => {
       const { kind, scope } = placeOf(key);
       if (scope !== PERSON && scope !== group?.origin) return false;
-      return isTrusted || kindNamed(kind)?.needsTrustedGroup !== true;
+      return isTrusted || !(kind in PROFILE_KINDS);
     });
     settingsStore.store.batch(() => {
-      this.#read(group === null ? [] : [group]);
+      this.#declareIn(group === null ? [] : [group]);
       const before = group && { person: this.#personPart(), group: this.#groupPart(group) };
-      const changed = synced.receive(believed);
-      applyToApp(this.#app, changed);
-      if (group !== null) applyToApp(this.#contextOf(group), changed);
+      this.#synced.receive(believed);
       if (before && author) this.#markAsTold(group, author, before, believed);
     });
   }
@@ -99,37 +104,31 @@ export class ValueSync implements ValueExchange {
     }
   }
 
-  #contextOf(group: SyncedGroup): Context {
-    const settings = this.#deps.settingsStore.group(group.ref) ?? group.settings;
-    return { ...this.#app, ...group, settings };
-  }
-
-  #read(groups: readonly SyncedGroup[]): void {
-    const { deviceStore, settingsStore, synced } = this.#deps;
-    // While one membership replaces another in the same group, the newer one has the user's choices.
-    const byAge = groups.toSorted((a, b) => a.settings.joinedAt - b.settings.joinedAt);
-    const newest = [...new Map(byAge.map((group) => [group.origin, group])).values()];
+  /** Declares to the other devices what this one has decided by itself: its *Stay out*, its consent and its numbers of namesakes. */
+  #declareIn(groups: readonly SyncedGroup[]): void {
+    const { labels, settingsStore } = this.#deps;
     settingsStore.store.batch(() => {
-      readFromApp(this.#app);
-      const fresh = newest.filter(({ syncState }) => syncState.isFresh === true);
-      for (const group of fresh) {
-        applyToApp(this.#contextOf(group), synced.rowsIn(group.origin));
-        deviceStore.changeGroup(group.ref, { isFresh: undefined });
+      for (const { origin, session, status } of groups) {
+        const { stayedOutAt: at = UNKNOWN_CHOICE_AT, staysOut = false } = session.settings ?? {};
+        const no = { value: staysOut, at: staysOut ? at : at + 1 };
+        if (at !== UNKNOWN_CHOICE_AT) this.#synced.merge([rowOf(origin, 'staysOut', ONLY, no)]);
+        if (status.reach?.isAnywhere === true && session.reach.hasConsent)
+          this.#synced.merge([rowOf(origin, 'publicServers', ONLY, { value: true, at: 1 })]);
+        labels.declareIn(origin);
       }
-      for (const group of newest) readFromApp(this.#contextOf(group));
     });
   }
 
   #groupPart({ origin }: SyncedGroup): Part {
-    return this.#partOf(this.#deps.synced.rowsIn(origin));
+    return this.#partOf(this.#synced.rowsIn(origin));
   }
 
   /** Without the rows whose id is a withheld group. */
   #personPart(): Part {
-    const { deviceStore, settingsStore, synced } = this.#deps;
+    const { deviceStore, settingsStore } = this.#deps;
     const withheld = deviceStore.head.withheld.map((ref) => settingsStore.group(ref)?.origin);
     return this.#partOf(
-      synced.rowsIn(PERSON).filter(([key]) => !withheld.includes(placeOf(key).id)),
+      this.#synced.rowsIn(PERSON).filter(([key]) => !withheld.includes(placeOf(key).id)),
     );
   }
 
@@ -141,10 +140,10 @@ export class ValueSync implements ValueExchange {
   }
 
   async #sendNow(): Promise<boolean> {
-    const { recoveryBoxesOf, synced, syncedGroups } = this.#deps;
+    const { recoveryBoxesOf, syncedGroups } = this.#deps;
     const all = syncedGroups.all();
-    this.#read(all);
-    this.#sentRevision = synced.revision;
+    this.#declareIn(all);
+    this.#sentRevision = this.#synced.revision;
     const heard = all.filter(
       ({ ref, siblings }) => siblings.length + recoveryBoxesOf(ref).length > 0,
     );

@@ -5,7 +5,7 @@ import { ok } from '../../../shared/util/result.ts';
 import { wallNow } from '../../util/clock.ts';
 import { notReady } from '../../groups/error-text.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
-import { timestampAfter } from '../common/last-writer-wins.ts';
+import { timestampAfter } from '../../groups/synced/last-writer-wins.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
 import type { ChatFinder, ReceivedInvitation } from './chat-finder.ts';
@@ -63,9 +63,9 @@ export async function tellLeft(chat: ActiveMembership, finder: ChatFinder): Prom
 export async function reconcileClosings(context: DirectContext): Promise<void> {
   const { manager, settingsStore } = context;
   context.inbox.spreadBlocks();
-  await syncClosings(context, context.synced, context.finder());
+  await syncClosings(context, context.finder());
   enforceBlocks(context);
-  await syncClosings(context, context.synced, context.finder());
+  await syncClosings(context, context.finder());
   const finder = context.finder();
   // A group that is still opening may be the one with the block.
   if (

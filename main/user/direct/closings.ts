@@ -5,9 +5,9 @@ import type { GroupSession } from '../../groups/session/group-session.ts';
 import type { ClosingChoice } from '../../groups/settings/settings-schema.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { BlockChoice } from '../common/address-book.ts';
-import { lastWriteOf } from '../common/last-writer-wins.ts';
+import { lastWriteOf } from '../../groups/synced/last-writer-wins.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { PERSON, rowOf, type SyncedValues } from '../synced/synced-values.ts';
+import { PERSON, rowOf } from '../../groups/synced/synced-values.ts';
 import type { ChatFinder } from './chat-finder.ts';
 import type { DirectStore } from './direct-store.ts';
 
@@ -53,8 +53,7 @@ export function foldBlocked({ book, groups }: ChatFinder): void {
 
 /** Merges each group's closing with the list that the user's devices share. Cancels the join to a chat that is closed. */
 export async function syncClosings(
-  { manager }: ServiceDeps,
-  synced: SyncedValues,
+  { manager, settingsStore: { synced } }: ServiceDeps,
   finder: ChatFinder,
 ): Promise<void> {
   for (const { settings } of manager.list()) {

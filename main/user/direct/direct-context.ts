@@ -11,7 +11,6 @@ import type { ServiceDeps } from '../common/lazy-service.ts';
 import { writeNote } from '../common/note-bus.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import type { Contact } from '../common/through-carrier.ts';
-import type { SyncedValues } from '../synced/synced-values.ts';
 import type { DraftManager } from '../../groups/draft-manager/draft-manager.ts';
 import type { ChatFinder, ChatFinderDeps } from './chat-finder.ts';
 import type { DirectInbox } from './direct-inbox.ts';
@@ -21,7 +20,6 @@ import type { DirectStore } from './direct-store.ts';
 export interface DirectServiceDeps
   extends ServiceDeps, Pick<DeviceServiceDeps, 'pages' | 'recoveryBoxesOf' | 'windows'> {
   readonly devices: ChatFinderDeps['devices'] & Pick<LazyDeviceService, 'sendChangedValues'>;
-  readonly synced: SyncedValues;
   readonly drafts: Pick<DraftManager, 'queueEarlyMessage' | 'returnToDraft' | 'textOf'>;
   readonly labels: {
     readonly partnerLabels: (

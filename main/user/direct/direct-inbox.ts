@@ -2,12 +2,12 @@
 import { personOf, personKeyOf } from '../../../shared/persons.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { timestampAfter } from '../common/last-writer-wins.ts';
+import { timestampAfter } from '../../groups/synced/last-writer-wins.ts';
 import { type ParsedNote, NoteBus } from '../common/note-bus.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
 import { type Contact, deviceKeysOf } from '../common/through-carrier.ts';
-import { rowsOfDirectNote } from '../synced/old-formats.ts';
-import type { SyncedValues } from '../synced/synced-values.ts';
+import { rowsOfDirectNote } from '../../groups/synced/old-formats.ts';
+import type { SyncedValues } from '../../groups/synced/synced-values.ts';
 import { type ChatFinder, chatStageOf } from './chat-finder.ts';
 import { applyMailKeys } from './chat-reach.ts';
 import { type DirectNote, directNote } from './direct-note.ts';
@@ -27,10 +27,10 @@ export class DirectInbox {
     store: DirectStore,
     finder: () => ChatFinder,
     onChange: () => void,
-    { settingsStore, synced }: ServiceDeps & { readonly synced: SyncedValues },
+    { settingsStore }: ServiceDeps,
   ) {
-    this.#synced = synced;
-    synced.onReceived(onChange);
+    this.#synced = settingsStore.synced;
+    this.#synced.onReceived(onChange);
     this.#directStore = store;
     this.#finder = finder;
     this.notes = new NoteBus({

@@ -1,5 +1,5 @@
 /** The notes about direct chats. They travel sealed, in a group that both people are in. */
-import { oldDirectNote } from '../synced/old-formats.ts';
+import { oldDirectNote } from '../../groups/synced/old-formats.ts';
 import * as v from 'valibot';
 
 /** Maximum number of the sender's aliases, one per group, in an invitation. The chat's log has all of them. */

@@ -17,7 +17,7 @@ import { notReady } from '../../groups/error-text.ts';
 import { InvitationThrottle } from '../../groups/invitation-throttle.ts';
 import type { GroupSession } from '../../groups/session/group-session.ts';
 import { nameOf, type OwnKnowledge, personViewOf } from '../common/address-book.ts';
-import { timestampAfter } from '../common/last-writer-wins.ts';
+import { timestampAfter } from '../../groups/synced/last-writer-wins.ts';
 import {
   type ActiveMembership,
   activeMembershipOf,
@@ -27,7 +27,7 @@ import { Reconciler } from '../common/reconciler.ts';
 import type { Contact } from '../common/through-carrier.ts';
 import { type Attempt, attemptAtGroup, impossible, LATER, resultOf } from '../jobs/attempt.ts';
 import type { JobOf } from '../jobs/job.ts';
-import { PERSON } from '../synced/synced-values.ts';
+import { PERSON } from '../../groups/synced/synced-values.ts';
 import {
   archiveSuperseded,
   reconcileClosings,
@@ -76,7 +76,7 @@ export class DirectService {
 
   constructor(deps: DirectServiceDeps) {
     this.#deps = deps;
-    this.#directStore = new DirectStore(deps, deps.synced);
+    this.#directStore = new DirectStore(deps);
     this.#inbox = new DirectInbox(
       this.#directStore,
       () => this.#finder(),
@@ -367,7 +367,7 @@ export class DirectService {
     // An app without groups may pass to another user.
     const isEmpty = this.#deps.settingsStore.refs().length === 0;
     if (isEmpty) this.#directStore.change({ blocks: undefined });
-    this.#deps.synced.forget(({ kind, scope }) =>
+    this.#deps.settingsStore.synced.forget(({ kind, scope }) =>
       scope === PERSON ? isEmpty && kind === 'closing' : !origins.has(scope),
     );
   }

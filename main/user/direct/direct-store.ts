@@ -6,12 +6,11 @@ import { SplitTable } from '../../groups/store/split-table.ts';
 import type { Rows } from '../../groups/store/table.ts';
 import { type BlockChoice, currentIdsOf } from '../common/address-book.ts';
 import { markOf } from '../common/identity.ts';
-import { lastWriteOf } from '../common/last-writer-wins.ts';
+import { lastWriteOf } from '../../groups/synced/last-writer-wins.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import type { Contact } from '../common/through-carrier.ts';
-import { rowOf, type SyncedValues } from '../synced/synced-values.ts';
+import { rowOf, type SyncedValues } from '../../groups/synced/synced-values.ts';
 import { alias, chatId } from './direct-note.ts';
-import { DIRECT_TABLE } from './held-chats.ts';
 import * as v from 'valibot';
 
 const invitation = v.object({
@@ -87,7 +86,7 @@ export class DirectStore extends SplitTable<DirectState, 'inboxes' | 'moved' | '
   readonly moved: Rows<readonly string[]> = this.rowsOf('moved');
   readonly #synced: SyncedValues;
 
-  constructor({ settingsStore }: ServiceDeps, synced: SyncedValues) {
+  constructor({ settingsStore }: ServiceDeps) {
     const empty: DirectState = { inboxes: {}, offers: {}, moved: {} };
     const failSafe = (left: DirectState): DirectState => {
       const lost = settingsStore
@@ -96,8 +95,8 @@ export class DirectStore extends SplitTable<DirectState, 'inboxes' | 'moved' | '
       return { ...left, inboxes: { ...Object.fromEntries(lost), ...left.inboxes } };
     };
     const split = { inboxes: 'entries', offers: 'entries', moved: 'entries' } as const;
-    super(settingsStore.store, { name: DIRECT_TABLE, schema, split, empty, failSafe });
-    this.#synced = synced;
+    super(settingsStore.store, { name: 'direct', schema, split, empty, failSafe });
+    this.#synced = settingsStore.synced;
   }
 
   /** See `OwnKnowledge.blocks`. */

@@ -1,18 +1,6 @@
 /** Keeps a chat offline at the start if the user has blocked anybody, and it has never been compared with the blocks. closings.ts releases it. */
-import * as v from 'valibot';
 import type { ServiceDeps } from '../common/lazy-service.ts';
-import { peekDocument } from '../../groups/store/split-table.ts';
-import { mayHaveBlocks } from '../synced/synced-table.ts';
-
-export const DIRECT_TABLE = 'direct';
-
-/** An old table has the blocks until the services have loaded once. */
-const withBlocks = v.object({
-  inboxes: v.record(
-    v.string(),
-    v.object({ blocks: v.optional(v.array(v.object({ isOn: v.boolean() }))) }),
-  ),
-});
+import { hasWarnedOf } from '../../groups/store/losses.ts';
 
 /** Returns whether any chat is held. */
 export function holdChats({
@@ -23,10 +11,8 @@ export function holdChats({
     .list()
     .filter(({ settings }) => settings?.colours !== undefined && settings.blocked === undefined);
   if (unchecked.length === 0) return false;
-  const stored = peekDocument(settingsStore.store, DIRECT_TABLE);
-  const inboxes = v.is(withBlocks, stored) ? stored.inboxes : {};
-  const hasOld = Object.values(inboxes).some(({ blocks }) => blocks?.some(({ isOn }) => isOn));
-  if (!hasOld && !mayHaveBlocks(settingsStore.store)) return false;
+  const hasBlocks = settingsStore.synced.all('block').some(({ value }) => value);
+  if (!hasBlocks && !hasWarnedOf(settingsStore.store, 'synced')) return false;
   for (const { closing } of unchecked) closing.isHeld = true;
   return true;
 }

@@ -89,16 +89,17 @@ test('a label that another device has given first is taken from whoever has it h
   const logger = createLogger({ level: 'silent' });
   const settingsStore = openSettingsStore(temporaryFolder(), logger);
   const labels = new Labels({ logger, settingsStore, onMerged() {}, onPartnerKnown() {} });
-  const members = ['self', 'a', 'b', 'c'].map((key, i) => {
+  const [a, b, c] = ['a', 'b', 'c'].map((digit) => digit.repeat(64));
+  const members = ['self', a, b, c].map((key, i) => {
     return { id: APP_FOUNDER_ID - i, key, name: i === 0 ? 'Ada' : 'Tom', nameSeq: i };
   });
   const see = () =>
     labels.labelled('club', { key: 'self', groupId: 'club', members }).members.map((m) => m.label);
   expect(see()).toEqual(['Ada', 'Tom', 'Tom (2)', 'Tom (3)']);
-  labels.adopt([
-    { scope: 'club', id: 'c Tom', value: 1, at: 5 },
-    { scope: 'club', id: 'b Tom', value: 1, at: 9 },
-    { scope: 'club', id: 'a Tom', value: 2, at: 9 },
+  settingsStore.synced.receive([
+    [`club/label/${c} Tom`, { value: 1, at: 5 }],
+    [`club/label/${b} Tom`, { value: 1, at: 9 }],
+    [`club/label/${a} Tom`, { value: 2, at: 9 }],
   ]);
   expect(see()).toEqual(['Ada', 'Tom (2)', 'Tom', 'Tom (3)']);
 });

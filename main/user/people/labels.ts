@@ -30,7 +30,8 @@ import { indexed } from '../../util/indexed.ts';
 import { isLostDevice, markOf } from '../common/identity.ts';
 import type { ServiceDeps } from '../common/lazy-service.ts';
 import type { StoredContact } from '../common/through-carrier.ts';
-import type { SyncedLabel, SyncedLabels } from '../synced/kinds.ts';
+import { timestampOfFirstWriter } from '../../groups/synced/last-writer-wins.ts';
+import { rowOf } from '../../groups/synced/synced-values.ts';
 import * as v from 'valibot';
 
 const personSchema = v.object({
@@ -76,7 +77,7 @@ interface ChatPartner {
   readonly contacts: readonly StoredContact[];
 }
 
-export class Labels implements SyncedLabels {
+export class Labels {
   readonly #deps: LabelsDeps;
   readonly #table: SplitTable<LabelsState, 'people'>;
   readonly #people: Rows<Person>;
@@ -100,6 +101,9 @@ export class Labels implements SyncedLabels {
     });
     this.#people = this.#table.rowsOf('people');
     this.#index();
+    deps.settingsStore.synced.onReceived((changed) => {
+      if (changed.some(({ kind }) => kind === 'label')) this.#adopt();
+    });
   }
 
   /** The status with each member's label. Members whom this device meets for the first time get theirs now. */
@@ -138,17 +142,21 @@ export class Labels implements SyncedLabels {
     );
   }
 
-  /** How long {@link namesakesIn} still holds back its answers. */
+  /** How long {@link declareIn} still holds back the numbers. */
   get settlesInMs(): number {
     const age = wallNow() - this.#numberedAt;
     return age >= 0 && age < SETTLE_MS ? SETTLE_MS - age : 0;
   }
 
-  /** The ids and numbers of the labels in a group or chat that another device could give differently. */
-  namesakesIn(origin: string): readonly (readonly [id: string, number: number])[] {
-    if (this.settlesInMs > 0) return [];
+  /** Adds to the synced values the numbers in a group or chat that another device could give differently. */
+  declareIn(origin: string): void {
+    if (this.settlesInMs > 0) return;
     this.#namesakes ??= indexed(this.#findNamesakes(), ([scope]) => [scope]);
-    return (this.#namesakes.get(origin) ?? []).map(([, id, number]) => [id, number]);
+    const at = timestampOfFirstWriter(wallNow());
+    const namesakes = this.#namesakes.get(origin) ?? [];
+    this.#deps.settingsStore.synced.merge(
+      namesakes.map(([, id, value]) => rowOf(origin, 'label', id, { value, at })),
+    );
   }
 
   #findNamesakes(): Namesake[] {
@@ -170,8 +178,9 @@ export class Labels implements SyncedLabels {
     );
   }
 
-  /** Gives each of these members their label, and takes it from whoever has it here. Of two claims to a label, the higher `at` wins. Call it within a scope of the store. */
-  adopt(synced: readonly SyncedLabel[]): void {
+  /** Gives each member their synced label, and takes it from whoever has it here. Of two claims to a label, the higher `at` wins. */
+  #adopt(): void {
+    const synced = this.#deps.settingsStore.synced.all('label');
     const claimed = new Set<string>();
     let hasChanged = false;
     for (const { id, scope, value: number } of synced.toSorted((a, b) => b.at - a.at)) {

@@ -15,10 +15,7 @@ import type { PeopleStore } from './people-store.ts';
 export interface PeopleServiceDeps
   extends
     ServiceDeps,
-    Pick<
-      DirectServiceDeps,
-      'capabilities' | 'notifier' | 'pages' | 'recoveryBoxesOf' | 'synced' | 'windows'
-    > {
+    Pick<DirectServiceDeps, 'capabilities' | 'notifier' | 'pages' | 'recoveryBoxesOf' | 'windows'> {
   readonly devices: Pick<LazyDeviceService, 'isUntrusted' | 'isWithheld' | 'sendChangedValues'>;
   /** Direct chats keep the blocks. */
   readonly direct: Pick<DirectService, 'block' | 'blocks'>;

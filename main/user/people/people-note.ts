@@ -4,7 +4,7 @@ import { TIME_MAX } from '../../../shared/model.ts';
 import { memberNameError } from '../../peer/peer-options.ts';
 import { NOTE_RECIPIENTS_MAX } from '../../peer/note.ts';
 import { chatId } from '../direct/direct-note.ts';
-import { oldPeopleNotes } from '../synced/old-formats.ts';
+import { oldPeopleNotes } from '../../groups/synced/old-formats.ts';
 import * as v from 'valibot';
 
 const time = integer(0, TIME_MAX);

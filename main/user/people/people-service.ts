@@ -19,7 +19,7 @@ import { NoteBus, type ParsedNote } from '../common/note-bus.ts';
 import { Reconciler } from '../common/reconciler.ts';
 import type { Contact } from '../common/through-carrier.ts';
 import { AddressBook, type LinkedContacts, personViewOf, placeOf } from '../common/address-book.ts';
-import { rowsOfPeopleNote } from '../synced/old-formats.ts';
+import { rowsOfPeopleNote } from '../../groups/synced/old-formats.ts';
 import { type Attempt, attemptOf, DONE, resultOf, WAITING } from '../jobs/attempt.ts';
 import type { JobOf } from '../jobs/job.ts';
 import { addingStateOf, contactViewsOf } from './contact-views.ts';
@@ -95,7 +95,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       onLiveNote: () => this.reconciler.reconcile(),
       store: deps.settingsStore.store,
     });
-    deps.synced.onReceived(() => this.reconciler.reconcile());
+    deps.settingsStore.synced.onReceived(() => this.reconciler.reconcile());
     for (const { invitations } of store.inboxes.values())
       for (const { id } of invitations) deps.notifier.knownInvitations.add(id);
   }
@@ -301,7 +301,7 @@ export class PeopleService implements Handlers<typeof PEOPLE_REQUESTS> {
       isOwn &&
       (note.kind === 'answers' || carriesProfile(this.#deps, carrier))
     )
-      this.#deps.synced.receive(rowsOfPeopleNote(origin, note));
+      this.#deps.settingsStore.synced.receive(rowsOfPeopleNote(origin, note));
     return 'done';
   }
 

@@ -21,8 +21,8 @@ import type { Rows } from '../../groups/store/table.ts';
 import { PROGRESS_DELAY_MS, type UserStore } from '../../groups/store/user-store.ts';
 import { localised, notReady, reasonText } from '../../groups/error-text.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
-import { ONLY, pictureFile, shortIdOf } from '../synced/kinds.ts';
-import { PERSON, rowOf, type SyncedValues } from '../synced/synced-values.ts';
+import { ONLY, pictureFile, shortIdOf } from '../../groups/synced/kinds.ts';
+import { PERSON, rowOf, type SyncedValues } from '../../groups/synced/synced-values.ts';
 import { oldestFirst, ownColourOf } from './device-proofs.ts';
 import { carriesProfile, type PeopleContext, type PeopleServiceDeps } from './people-context.ts';
 import { PROFILE_TABLE } from './profile-table.ts';
@@ -60,10 +60,10 @@ export class ProfileKeeper {
   readonly #bytes: Rows<string>;
   readonly #synced: SyncedValues;
 
-  constructor({ settingsStore, synced }: PeopleServiceDeps) {
+  constructor({ settingsStore }: PeopleServiceDeps) {
     const empty = { profile: {}, copied: {} };
     this.#store = settingsStore.store;
-    this.#synced = synced;
+    this.#synced = settingsStore.synced;
     this.#table = new SplitTable<ProfileState, 'bytes'>(this.#store, {
       name: PROFILE_TABLE,
       schema,

@@ -193,7 +193,7 @@ function sessionOf(
 
 /** Drops the invitations that have expired, and closes those that are answered or offer nothing any more. */
 export function closeSettled(context: PeopleContext): void {
-  const { store, synced } = context;
+  const [{ store }, { synced }] = [context, context.settingsStore];
   for (const [origin, { invitations }] of store.inboxes.entries()) {
     store.changeInbox(origin, {
       invitations: invitations.filter(({ until }) => until >= wallNow()),
@@ -227,7 +227,7 @@ export function markAnswered(context: PeopleContext, { invitations, sender }: Of
   const [{ origin }, ids] = [sender.carrier, invitations.map(({ id }) => id)];
   context.settingsStore.store.batch(() => {
     context.store.closeInvitations(origin, ({ id }) => ids.includes(id));
-    for (const id of ids) context.synced.set(origin, 'isAnswered', id, true);
+    for (const id of ids) context.settingsStore.synced.set(origin, 'isAnswered', id, true);
   });
 }
 

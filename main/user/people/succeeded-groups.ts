@@ -3,7 +3,7 @@ import { currentDevicesOf } from '../../../shared/direct-partner.ts';
 import { personKeyOf } from '../../../shared/persons.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
-import { timestampAfter } from '../common/last-writer-wins.ts';
+import { timestampAfter } from '../../groups/synced/last-writer-wins.ts';
 import type { PeopleContext } from './people-context.ts';
 import { LIFETIME_MS } from './sent-invitations.ts';
 

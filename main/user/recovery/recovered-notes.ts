@@ -13,7 +13,7 @@ import {
   rowsOfChoices,
   rowsOfDirectNote,
   rowsOfPeopleNote,
-} from '../synced/old-formats.ts';
+} from '../../groups/synced/old-formats.ts';
 import * as v from 'valibot';
 import type { RecoveryContext, RestoreInProgress } from './recovery-file-store.ts';
 

@@ -26,7 +26,8 @@ const AFTER_DAMAGE: Readonly<Record<string, string>> = {
   people:
     'Ignorierte Einladungen können wieder erscheinen, und deine eigenen werden nicht mehr aufgeführt.',
   recovery: 'Deine Rettungsdatei erfährt nichts mehr von neuen Gruppen. Erstelle eine neue.',
-  synced: 'Prüfe deinen Namen, dein Bild und wen du blockiert hast.',
+  synced:
+    'Prüfe deinen Namen, dein Bild, deine Einstellungen zur Privatsphäre, was du stummgeschaltet und wen du blockiert hast.',
 };
 
 export const onboarding = {

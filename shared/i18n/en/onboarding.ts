@@ -22,7 +22,8 @@ const AFTER_DAMAGE: Readonly<Record<string, string>> = {
   people:
     'Invitations that you had ignored may show again, and those that you sent are no longer listed.',
   recovery: 'Your recovery file won’t learn of new groups. Make a new one.',
-  synced: 'Check your name, your picture and whom you have blocked.',
+  synced:
+    'Check your name, your picture, your privacy settings, your mutes and whom you have blocked.',
 };
 
 export const onboarding = {

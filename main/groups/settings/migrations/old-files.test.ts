@@ -225,7 +225,7 @@ describe('a table that no backup code names', () => {
     const store = restored(() => JSON.stringify({ tables: forged }));
     expect([store.groups(), store.store.cells('store').get('version')]).toEqual([
       [record('a', 1)],
-      expect.objectContaining({ value: 1 }),
+      expect.objectContaining({ value: 2 }),
     ]);
   });
 });

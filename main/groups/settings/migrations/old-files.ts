@@ -17,7 +17,7 @@ import {
 import { HEAD, peekDocument } from '../../store/split-table.ts';
 import { NewerDataError, textOf, type UserStore } from '../../store/user-store.ts';
 import type { SettingsContent } from '../settings-schema.ts';
-import { type SettingsTables, STRICTEST_PRIVACY } from '../settings-tables.ts';
+import { SETTINGS_TABLES, STRICTEST_PRIVACY } from '../settings-tables.ts';
 import {
   enterTablesFile,
   replaceRows,
@@ -44,6 +44,9 @@ const SERVICES = [JOBS, 'devices', 'direct', 'people', 'labels', 'profile', 'rec
 
 /** By file: the checksum of one that has entered the store and is not removed yet. It must not enter again, over later changes. */
 const ENTERED = 'entered';
+
+/** The tables that {@link TABLES_FILE} never has. */
+const RESERVED = [...INTERNAL_TABLES, ENTERED, ...SETTINGS_TABLES];
 
 const oldJobsSchema = v.object({ jobs: v.array(v.unknown()) });
 /** A profile from before the synced values. */
@@ -102,19 +105,21 @@ export class OldFiles {
     return this.#found.some(({ name }) => name === SETTINGS_FILE);
   }
 
-  /** Call it within a scope of the store. `copy` gives what damaged settings lack. */
-  enter(store: UserStore, tables: SettingsTables, copy: SettingsContent | null): void {
+  /** Call it within a scope of the store. `copy` gives what damaged settings lack. Returns the settings that are to enter, if any. */
+  enter(store: UserStore, copy: SettingsContent | null): SettingsContent | null {
+    let settings = null;
     for (const { name, text } of this.#found) {
       const entered = store.cells(ENTERED).get(name)?.text;
       if (entered !== undefined && (text === null || entered === checksumOf(text))) continue;
       const service = SERVICES.find((one) => fileOf(one) === name);
       const json = parseJson(text ?? '');
       if (service !== undefined) enterService(store, service, json);
-      else if (name === SETTINGS_FILE) tables.replaceContent(settingsIn(json, copy));
-      else enterTablesFile(store, json, { ownFiles: SERVICES, reserved: reservedIn(tables) });
+      else if (name === SETTINGS_FILE) settings = settingsIn(json, copy);
+      else enterTablesFile(store, json, { ownFiles: SERVICES, reserved: RESERVED });
       if (name === SETTINGS_FILE && !isValid(name, json)) warnOfDamage(store, 'settings');
       if (text !== null) store.put(ENTERED, name, { text: checksumOf(text) });
     }
+    return settings;
   }
 
   /** Call it once the store is committed. A damaged file is set aside, without unsent text. Throws the file system's errors. */
@@ -152,11 +157,6 @@ export function settingsIn(json: unknown, copy: SettingsContent | null): Setting
   return settingsFromJson(salvage(json, settingsToJson({ ...left, settings })));
 }
 
-/** The tables that {@link TABLES_FILE} never has. */
-function reservedIn(tables: SettingsTables): readonly string[] {
-  return [...INTERNAL_TABLES, ENTERED, ...tables.names];
-}
-
 function enterService(store: UserStore, table: string, json: unknown): void {
   if (!isValid(fileOf(table), json)) {
     replaceRows(store, table, []);
@@ -173,10 +173,7 @@ export function settingsTextOf(content: SettingsContent): string {
 }
 
 /** The files of all tables but the settings, by their names. A service's own file can't tell of a loss, so {@link TABLES_FILE} then has the table. */
-export function serviceFilesOf(
-  store: UserStore,
-  tables: SettingsTables,
-): [name: string, text: string][] {
+export function serviceFilesOf(store: UserStore): [name: string, text: string][] {
   const inOrder = [...store.cells(JOBS)].sort(([a], [b]) => Number(a) - Number(b));
   const jobs = inOrder.map(([, cell]) => parseJson(textOf(cell)));
   const intact = SERVICES.filter((table) => !hasLostRows(store, table));
@@ -186,7 +183,7 @@ export function serviceFilesOf(
       fileOf(table),
       table === JOBS ? { jobs } : peekDocument(store, table),
     ]);
-  const others = tablesFileOf(store, [...intact, ...reservedIn(tables)]);
+  const others = tablesFileOf(store, [...intact, ...RESERVED]);
   if (others !== null) contents.push([TABLES_FILE, others]);
   return contents.map(([name, json]) => [name, JSON.stringify(json)]);
 }

@@ -7,6 +7,7 @@ import { movedToShownTopics } from '../draft-keys.ts';
 import {
   bookmarkSchema,
   cachesSchema,
+  choicesSchema,
   earlySchema,
   joinSchema,
   membershipSchema,
@@ -38,7 +39,12 @@ export type SettingsJson = Inferred<typeof settingsContentSchema>;
 
 export const groupSchema = v.object(
   toFormat(
-    { ...membershipSchema.entries, ...preferencesSchema.entries, ...cachesSchema.entries },
+    {
+      ...membershipSchema.entries,
+      ...choicesSchema.entries,
+      ...preferencesSchema.entries,
+      ...cachesSchema.entries,
+    },
     NAMES,
   ),
 );

@@ -1,10 +1,9 @@
 /** Translates into rows what earlier versions have sent to the user's devices, and have stored in the tables of their services. */
 import * as v from 'valibot';
 import { key, notificationLevel } from '../../../shared/ipc/schemas.ts';
-import { closingSchema } from '../../groups/settings/settings-schema.ts';
-import type { SettingsStore } from '../../groups/settings/settings-store.ts';
-import { peekDocument } from '../../groups/store/split-table.ts';
-import { ONLY, pictureFile, shortIdOf } from './kinds.ts';
+import { peekDocument } from '../store/split-table.ts';
+import type { UserStore } from '../store/user-store.ts';
+import { closingSchema, ONLY, pictureFile, shortIdOf } from './kinds.ts';
 import { PERSON, type Row, rowOf } from './synced-values.ts';
 
 /** `SyncedValues.merge` checks the ids, values and times of the rows. */
@@ -128,16 +127,18 @@ const oldPeople = v.object({
 });
 
 /** Call it before the services load their tables: their schemas lack the old fields, so their next write drops those. */
-export function rowsOfOldTables(settingsStore: SettingsStore): Row[] {
+export function rowsOfOldTables(
+  store: UserStore,
+  stored: readonly { readonly origin: string; readonly ref: string }[],
+): Row[] {
   const from = <Old>(
     table: string,
     schema: v.GenericSchema<unknown, Old>,
     translate: (old: Old) => Row[][],
   ): Row[] => {
-    const parsed = v.safeParse(schema, peekDocument(settingsStore.store, table));
+    const parsed = v.safeParse(schema, peekDocument(store, table));
     return parsed.success ? translate(parsed.output).flat() : [];
   };
-  const stored = settingsStore.groups();
   const none = { blocks: [], ignored: [], closed: [] };
   return [
     ...from('devices', oldDevices, ({ groups, privacy }) => [

@@ -6,17 +6,19 @@ import * as v from 'valibot';
 import { integer } from '../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../shared/model.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
-import type { SettingsStore } from '../../groups/settings/settings-store.ts';
-import { Table } from '../../groups/store/table.ts';
-import type { UserStore } from '../../groups/store/user-store.ts';
+import { Table } from '../store/table.ts';
+import type { UserStore } from '../store/user-store.ts';
 import { wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
-import { lastWriteOf, type Stamped, timestampAfter } from '../common/last-writer-wins.ts';
+import { indexed } from '../../util/indexed.ts';
+import { lastWriteOf, type Stamped, timestampAfter } from './last-writer-wins.ts';
 import { type KindName, kindNamed, ONLY, type ValueOf } from './kinds.ts';
-import { SYNCED_TABLE } from './synced-table.ts';
 
 /** The scope of the values that are about no single group. */
 export const PERSON = 'person';
+
+/** The time for {@link SyncedValues.replace} of a value that must overrule no later choice on another device. */
+export const JUST_AFTER = 0;
 
 /** A value that is dated further ahead is ignored: a thief could otherwise make one that no later change outdates. */
 const AHEAD_MAX_MS = 366 * DAY_MS;
@@ -71,33 +73,28 @@ function isValid(row: Row): boolean {
   return (
     kind === undefined ||
     ((kind.about === 'person') === (scope === PERSON) &&
-      v.is(kind.ids ?? v.literal(ONLY), id) &&
+      v.is(kind.ids, id) &&
       v.is(kind.schema, value))
   );
 }
+
+const NO_ROWS: readonly Row[] = [];
 
 export class SyncedValues {
   /** Grows with each change. */
   revision = 0;
   readonly #store: UserStore;
   readonly #table: Table<Stamped<Plain>>;
-  readonly #listeners: (() => void)[] = [];
-  /** The rows of each scope, sorted by key; null after a change. */
-  #byScope: Map<string, Row[]> | null = null;
+  readonly #listeners: ((changed: readonly Place[]) => void)[] = [];
+  readonly #byScope = new Map<string, readonly Row[]>();
 
-  constructor(settingsStore: SettingsStore) {
-    this.#store = settingsStore.store;
-    // Each group's settings list whom it folds away.
-    const failSafe = (): Row[] =>
-      settingsStore
-        .groups()
-        .flatMap(({ blocked = [], closing, origin }) =>
-          closing?.kind === 'block'
-            ? []
-            : blocked.map((person) => rowOf(origin, 'block', person, { value: true, at: 1 })),
-        );
-    const spec = { name: SYNCED_TABLE, schema: stampedSchema, about: SYNCED_TABLE, failSafe };
-    this.#table = new Table(this.#store, spec);
+  constructor(store: UserStore, failSafe: () => readonly Row[]) {
+    this.#store = store;
+    const name = 'synced';
+    this.#table = new Table(store, { name, schema: stampedSchema, about: name, failSafe });
+    const rows = this.#table.entries().sort(byKey);
+    for (const [scope, inScope] of indexed(rows, ([key]) => [placeOf(key).scope]))
+      this.#byScope.set(scope, inScope);
     // An earlier version has kept the rows of a kind that it did not know, unchecked.
     this.forget((_, row) => !isValid(row));
   }
@@ -112,22 +109,26 @@ export class SyncedValues {
 
   /** The values of one kind, in one scope or in all. */
   all<Name extends KindName>(kind: Name, scope?: string): (Place & Stamped<ValueOf<Name>>)[] {
-    const rows = scope === undefined ? [...this.#scopes().values()].flat() : this.rowsIn(scope);
+    const rows = scope === undefined ? [...this.#byScope.values()].flat() : this.rowsIn(scope);
     return rows.flatMap(([key, stamped]) => {
       const place = placeOf(key);
       return place.kind === kind ? { ...place, ...(stamped as Stamped<ValueOf<Name>>) } : [];
     });
   }
 
-  /** Sorted by key. */
+  /** Sorted by key. The array stays the same until one of its rows changes. */
   rowsIn(scope: string): readonly Row[] {
-    return this.#scopes().get(scope) ?? [];
+    return this.#byScope.get(scope) ?? NO_ROWS;
   }
 
-  /** Stores a change that the user has made here, stamped later than the value that it replaces. */
+  /** Stores a change that the user has made here and now. */
   set<Name extends KindName>(scope: string, kind: Name, id: string, value: ValueOf<Name>): void {
-    const at = timestampAfter(this.get(scope, kind, id), wallNow());
-    this.merge([rowOf(scope, kind, id, { value, at })]);
+    this.replace(rowOf(scope, kind, id, { value, at: wallNow() }));
+  }
+
+  /** Stores the row, stamped later than the value that it replaces. */
+  replace([key, { at, value }]: Row): void {
+    this.merge([[key, { value, at: timestampAfter(this.#table.get(key), at) }]]);
   }
 
   /** Keeps the later value of each key, and drops invalid rows. Returns those that have changed the table. */
@@ -147,12 +148,13 @@ export class SyncedValues {
   /** Like {@link merge}, for another device's rows. The caller has checked that it may write them. */
   receive(rows: readonly Row[]): readonly Row[] {
     const changed = this.merge(rows.filter(([, { at }]) => at <= wallNow() + AHEAD_MAX_MS));
-    if (changed.length > 0) for (const listener of this.#listeners) listener();
+    const places = changed.map(([key]) => placeOf(key));
+    if (places.length > 0) for (const listener of this.#listeners) listener(places);
     return changed;
   }
 
-  /** Calls `listener` whenever another device's rows have changed the table. */
-  onReceived(listener: () => void): void {
+  /** Calls `listener` whenever another device's rows have changed the table, within the store's scope that has changed it. */
+  onReceived(listener: (changed: readonly Place[]) => void): void {
     this.#listeners.push(listener);
   }
 
@@ -165,24 +167,19 @@ export class SyncedValues {
   }
 
   #put(key: string, stamped: Stamped<Plain> | undefined): void {
-    const onChanged = (): void => {
-      this.#byScope = null;
+    const { scope } = placeOf(key);
+    const index = (): void => {
+      const others = this.rowsIn(scope).filter(([other]) => other !== key);
+      const stored = this.#table.get(key);
+      this.#byScope.set(scope, stored ? [...others, [key, stored] as const].sort(byKey) : others);
       this.revision += 1;
     };
-    this.#store.onRollback(onChanged);
+    this.#store.onRollback(index);
     this.#table.set(key, stamped);
-    onChanged();
+    index();
   }
+}
 
-  #scopes(): ReadonlyMap<string, readonly Row[]> {
-    if (this.#byScope !== null) return this.#byScope;
-    this.#byScope = new Map();
-    for (const row of this.#table.entries().sort(([a], [b]) => (a < b ? -1 : 1))) {
-      const { scope } = placeOf(row[0]);
-      const rows = this.#byScope.get(scope) ?? [];
-      this.#byScope.set(scope, rows);
-      rows.push(row);
-    }
-    return this.#byScope;
-  }
+function byKey([a]: Row, [b]: Row): number {
+  return a < b ? -1 : 1;
 }

@@ -7,10 +7,9 @@ import { openSettingsStore } from '../../groups/settings/settings-store.ts';
 import { NOTE_BYTES_MAX } from '../../peer/note.ts';
 import { SILENT, temporaryFolder } from '../../peer/testing/peers.ts';
 import { decodeNote, encodeNote } from '../common/note-format.ts';
-import { deviceNote } from '../devices/device-note.ts';
-import { readFromApp } from './mirror.ts';
-import { PERSON, SyncedValues } from './synced-values.ts';
-import { notesWith } from '../devices/value-sync.ts';
+import { deviceNote } from './device-note.ts';
+import { PERSON } from '../../groups/synced/synced-values.ts';
+import { notesWith } from './value-sync.ts';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
@@ -18,7 +17,7 @@ const CLUB = 'c'.repeat(32);
 
 function device(root = temporaryFolder()) {
   const settingsStore = openSettingsStore(root, SILENT);
-  return { settingsStore, synced: new SyncedValues(settingsStore) };
+  return { settingsStore, synced: settingsStore.synced };
 }
 
 test('devices agree, in whatever order and however often they hear of each other', () => {
@@ -45,14 +44,14 @@ test('a choice replaces the one that the user saw, also on a device whose clock 
   const app = device();
   const ahead = ['person/readReceipts/', { value: false, at: Date.now() + 60_000 }];
   app.synced.receive([ahead]);
-  readFromApp(app);
+  app.settingsStore.saveSettings({ ...app.settingsStore.settings(), readReceipts: true });
   app.synced.receive([ahead]);
   expect(app.synced.get(PERSON, 'readReceipts').value).toBe(true);
 });
 
 test('a device on which the user has chosen nothing overrides nothing', () => {
   const app = device();
-  readFromApp(app);
+  app.settingsStore.saveSettings({ ...app.settingsStore.settings(), theme: 'dark' });
   expect(app.synced.rowsIn(PERSON)).toEqual([]);
 });
 

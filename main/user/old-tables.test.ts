@@ -1,15 +1,14 @@
 /** The synced values in the stored fields of earlier versions. */
 import { expect, test } from 'vitest';
-import { backupFilesOf } from '../../groups/settings/data-root.ts';
-import { openSettingsStore } from '../../groups/settings/settings-store.ts';
-import { stageText, storedText } from '../../groups/settings/testing/stored.ts';
-import { markLost } from '../../groups/store/losses.ts';
-import { SILENT, temporaryFolder } from '../../peer/testing/peers.ts';
-import { DirectStore } from '../direct/direct-store.ts';
-import { PeopleStore } from '../people/people-store.ts';
-import { ONLY } from './kinds.ts';
-import { syncedValuesOf } from './open.ts';
-import { PERSON } from './synced-values.ts';
+import { backupFilesOf } from '../groups/settings/data-root.ts';
+import { openSettingsStore } from '../groups/settings/settings-store.ts';
+import { stageText, storedText } from '../groups/settings/testing/stored.ts';
+import { markLost } from '../groups/store/losses.ts';
+import { SILENT, temporaryFolder } from '../peer/testing/peers.ts';
+import { DirectStore } from './direct/direct-store.ts';
+import { PeopleStore } from './people/people-store.ts';
+import { ONLY } from '../groups/synced/kinds.ts';
+import { PERSON } from '../groups/synced/synced-values.ts';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -56,7 +55,7 @@ function startBriefly(root) {
 
 function start(root, reported = []) {
   const settingsStore = openSettingsStore(root, SILENT);
-  const direct = new DirectStore({ settingsStore }, syncedValuesOf(settingsStore));
+  const direct = new DirectStore({ settingsStore });
   expect(direct.inboxes.keys()).toEqual([group]);
   expect(new PeopleStore({ settingsStore }).inboxes.keys()).toEqual([group]);
   expect(settingsStore.damage.warnings.map(({ about }) => about)).toEqual(reported);
@@ -104,12 +103,12 @@ test.each([
 
 test('the profile of an old backup replaces a later one that the app has had', () => {
   const root = temporaryFolder();
-  const before = syncedValuesOf(openSettingsStore(root, SILENT));
+  const before = openSettingsStore(root, SILENT).synced;
   before.set(PERSON, 'name', ONLY, { name: 'Ben', copiedInto: [] });
   before.set(PERSON, 'picture', ONLY, { file: null, copiedInto: [] });
   const profile = { name: { value: 'Ada', at: 5 }, ownNames: {} };
   stageText(root, 'profile', JSON.stringify({ profile, copied: {}, told: [] }));
-  expect(syncedValuesOf(openSettingsStore(root, SILENT)).rowsIn(PERSON)).toEqual([
+  expect(openSettingsStore(root, SILENT).synced.rowsIn(PERSON)).toEqual([
     ['person/name/', { value: { name: 'Ada', copiedInto: [] }, at: 5 }],
   ]);
 });
