@@ -1,5 +1,5 @@
 /** Verifies a JSON export as its bytes arrive, and tells it from other files by its beginning. */
-import { isZip } from '../../shared/archive/zip.ts';
+import { isZip } from '../../shared/archive/zip-entries.ts';
 import { err, type Result } from '../../shared/util/result.ts';
 import { ExportEntrySplitter } from './entry-splitter.ts';
 import { EXPORT_FORMAT } from './json.ts';

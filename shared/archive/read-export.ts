@@ -14,7 +14,7 @@ import {
 } from './streams.ts';
 import { beginsLikeTelegram, readTelegram } from './telegram.ts';
 import { beginsLikeWhatsApp, readWhatsApp } from './whatsapp.ts';
-import { findChat, isZip, textEntries, unpack } from './zip.ts';
+import { findChat, isZip, textEntries, unpack } from './zip-entries.ts';
 
 /** Telegram's JSON takes about ten times the bytes of its archive, and an account has many chats. */
 export const JSON_BYTES_MAX = 2_000_000_000;
@@ -45,16 +45,16 @@ async function read(
   { chat = '', latestDay }: ReadOptions,
 ): Promise<Result<ReadExport, ArchiveError>> {
   const entries = isZip(await file.read(0, 4)) ? await textEntries(file, host) : null;
-  const workspace = entries && (await findWorkspace(file, entries, host));
+  const workspace = entries && (await findWorkspace(file.size, entries, host));
   if (workspace !== null) return ok({ kind: 'workspace', workspace });
   const entry = entries
     ? await findChat(entries, file.name, (candidate) =>
         // An attachment may have any encoding.
-        isChat(textOf(unpack(file, candidate, host), host, { fatal: false })),
+        isChat(textOf(unpack(candidate), host, { fatal: false })),
       )
     : null;
-  const { size } = entry ?? file;
-  const text = () => textOf(entry === null ? chunksOf(file) : unpack(file, entry, host), host);
+  const size = entry?.packed.uncompressedSize ?? file.size;
+  const text = () => textOf(entry === null ? chunksOf(file) : unpack(entry), host);
   const start = await startOf(text());
   if (/^<(?:!doctype html|html)/i.test(start)) return err({ kind: 'html' });
   const isJson = start.startsWith('{');

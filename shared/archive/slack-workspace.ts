@@ -3,17 +3,10 @@ import { fieldsOf, type JsonFields, stringOf } from '../markup/slack-blocks.ts';
 import { truncateWithEllipsis } from '../markup/truncate.ts';
 import { archivedName } from './archive.ts';
 import { JsonSplitter } from './json-splitter.ts';
-import {
-  type ArchiveSource,
-  type ReaderDeps,
-  StreamAbort,
-  textOf,
-  withReadCache,
-} from './streams.ts';
-import { unpack, type ZipEntry } from './zip.ts';
+import { type ReaderDeps, StreamAbort, textOf } from './streams.ts';
+import { unpack, type ZipEntry } from './zip-entries.ts';
 
 export interface SlackWorkspace {
-  readonly file: ArchiveSource;
   /** The names of users and channels, by id. */
   readonly names: ReadonlyMap<string, string>;
   /** Those with at least one day, in the order of their kinds. */
@@ -52,7 +45,7 @@ const LISTED_ITEM_COST = 50;
 
 /** Null if the entries are not Slack's. The export may lie in any folder. */
 export async function findWorkspace(
-  source: ArchiveSource,
+  zipBytes: number,
   entries: readonly ZipEntry[],
   host: ReaderDeps,
 ): Promise<SlackWorkspace | null> {
@@ -67,10 +60,9 @@ export async function findWorkspace(
   if (root === undefined) return null;
   if (otherRoot !== undefined) throw new StreamAbort({ kind: 'several-workspaces' });
   // Entries that share their bytes would multiply the limit on the compression ratio.
-  if (days.reduce((sum, { packedSize }) => sum + packedSize, 0) > source.size)
+  if (days.reduce((sum, { packed }) => sum + packed.compressedSize, 0) > zipBytes)
     throw new StreamAbort({ kind: 'damaged' });
 
-  const file = withReadCache(source);
   let cost = 0;
   /** `keep` returns the strings that it has kept of an item. */
   const readList = async (name: string, keep: (item: JsonFields) => string[]): Promise<void> => {
@@ -80,7 +72,7 @@ export async function findWorkspace(
       if (cost > LISTED_COST_MAX) throw new StreamAbort({ kind: 'long-list', name });
     };
     const entry = lists.find((one) => one.name === name && pathOf(one.folders) === root);
-    if (entry !== undefined && !(await readItems(file, entry, host, onItem)))
+    if (entry !== undefined && !(await readItems(entry, host, onItem)))
       throw new StreamAbort({ kind: 'bad-list', name });
   };
   const names = new Map([['USLACKBOT', 'Slackbot']]);
@@ -107,7 +99,7 @@ export async function findWorkspace(
       listed.set(folder || id, { kind, name });
       return [id, folder, name];
     });
-  return { file, names, channels: channelsOf(days, listed) };
+  return { names, channels: channelsOf(days, listed) };
 }
 
 /** Other programs that write this format list private conversations in `channels.json`, with these flags. */
@@ -153,14 +145,13 @@ function channelsOf(
 
 /** Passes on each object of a file that holds a JSON array, with the length of its JSON. False if the file or one of its objects is malformed. */
 export async function readItems(
-  file: ArchiveSource,
   entry: ZipEntry,
   host: ReaderDeps,
   onItem: (item: JsonFields, length: number) => Promise<void> | void,
 ): Promise<boolean> {
   const splitter = new JsonSplitter((path) => path.length === 1);
   let [start, isWhole] = ['', true];
-  for await (const chunk of textOf(unpack(file, entry, host), host)) {
+  for await (const chunk of textOf(unpack(entry), host)) {
     start = start.length < 4 ? (start + chunk).trimStart().slice(0, 4) : start;
     const values = /^[^[n]/.test(start) ? null : splitter.feed(chunk);
     if (values === null) return false;

@@ -44,7 +44,7 @@ const PIECE_LENGTH = 100_000;
 const HEAD_BYTES = 1_000;
 
 export async function readChannel<Piece>(
-  { file, names }: SlackWorkspace,
+  { names }: SlackWorkspace,
   channel: SlackChannel,
   host: ReaderDeps,
   { localTimeOf, onDay, store }: ChannelOptions<Piece>,
@@ -76,7 +76,7 @@ export async function readChannel<Piece>(
       batchLength += text.length;
       if (batchLength > BATCH_LENGTH_MAX || batch.length >= BATCH_MESSAGES_MAX) await endBatch();
     };
-    const isWhole = await readItems(file, day, host, onItem).catch(
+    const isWhole = await readItems(day, host, onItem).catch(
       (error: unknown) => archiveErrorOf(error).ok,
     );
     if (!isWhole || hasUndated) damaged.push(day.name);

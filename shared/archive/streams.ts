@@ -8,9 +8,23 @@ export interface ArchiveSource {
   readonly read: (from: number, length: number) => Promise<Uint8Array>;
 }
 
+/** What the readers use of zip.js's `FileEntry`. */
+export interface PackedFile {
+  readonly filename: string;
+  readonly encrypted: boolean;
+  readonly compressedSize: number;
+  readonly uncompressedSize: number;
+  createReadable(): {
+    getReader(): {
+      read(): Promise<{ done: true } | { done: false; value: Uint8Array }>;
+      cancel(): Promise<void>;
+    };
+  };
+}
+
 export interface ReaderDeps {
-  /** Raw DEFLATE. Throws if the data is damaged. */
-  readonly inflate: (chunks: AsyncIterable<Uint8Array>) => AsyncIterable<Uint8Array>;
+  /** The files of a ZIP file, from zip.js with `ZIP_OPTIONS`. Throws if it is damaged. */
+  readonly listZip: (source: ArchiveSource) => AsyncIterable<PackedFile>;
   /** A `TextDecoder`. */
   readonly decoder: (
     encoding: string,
@@ -23,7 +37,7 @@ export interface ReaderDeps {
 }
 
 /** For a file that is not packed. */
-export type TextReaderDeps = Omit<ReaderDeps, 'inflate'>;
+export type TextReaderDeps = Omit<ReaderDeps, 'listZip'>;
 
 /** Thrown to abort a stream; {@link archiveErrorOf} converts it back into an error value. */
 export class StreamAbort extends Error {
@@ -44,13 +58,9 @@ export function archiveErrorOf(error: unknown): Result<never, ArchiveError> {
 const STEP_BYTES = 64 * 1024;
 const LINE_LENGTH_MAX = 1_000_000;
 
-export async function* chunksOf(
-  source: ArchiveSource,
-  from = 0,
-  to = source.size,
-): AsyncGenerator<Uint8Array> {
-  for (let at = from; at < to;) {
-    const bytes = await source.read(at, Math.min(16 * STEP_BYTES, to - at));
+export async function* chunksOf(source: ArchiveSource): AsyncGenerator<Uint8Array> {
+  for (let at = 0; at < source.size;) {
+    const bytes = await source.read(at, Math.min(16 * STEP_BYTES, source.size - at));
     if (bytes.length === 0) throw new StreamAbort({ kind: 'damaged' });
     at += bytes.length;
     for (let step = 0; step < bytes.length; step += STEP_BYTES)

@@ -1,6 +1,6 @@
 /** `verify FILE`: checks the hash chain and signatures of an exported conversation, without a peer. */
 import { createReadStream } from 'node:fs';
-import { isZip } from '../../../shared/archive/zip.ts';
+import { isZip } from '../../../shared/archive/zip-entries.ts';
 import { type Verdict, verifyStream } from '../../export/verify-stream.ts';
 import type { SubcommandResult } from './subcommand.ts';
 

@@ -1,5 +1,6 @@
 /** The browser's `ReaderDeps`: exports and archives are parsed on the UI thread, in time slices. */
-import type { ReaderDeps } from '../../../shared/archive/streams.ts';
+import type { ArchiveSource, PackedFile, ReaderDeps } from '../../../shared/archive/streams.ts';
+import { ZIP_OPTIONS } from '../../../shared/archive/zip-entries.ts';
 import { nextTask } from '../../next-task.ts';
 
 /** Length of a time slice, after which the reader yields to rendering. */
@@ -9,7 +10,7 @@ const SLICE_MS = 12;
 export function createReaderDeps(signal: AbortSignal): ReaderDeps {
   let sliceEnd = performance.now() + SLICE_MS;
   return {
-    inflate,
+    listZip,
     decoder: (encoding, options) => new TextDecoder(encoding, options),
     pause: async () => {
       if (performance.now() > sliceEnd) {
@@ -21,20 +22,9 @@ export function createReaderDeps(signal: AbortSignal): ReaderDeps {
   };
 }
 
-async function* inflate(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
-  const input = chunks[Symbol.asyncIterator]();
-  const packed = new ReadableStream<BufferSource>({
-    async pull(controller) {
-      const next = await input.next();
-      if (next.done === true) controller.close();
-      else controller.enqueue(next.value as Uint8Array<ArrayBuffer>);
-    },
-  });
-  // Safari cannot iterate over a stream.
-  const reader = packed.pipeThrough(new DecompressionStream('deflate-raw')).getReader();
-  try {
-    for (let next = await reader.read(); !next.done; next = await reader.read()) yield next.value;
-  } finally {
-    await reader.cancel().catch(() => undefined);
-  }
+async function* listZip({ read, size }: ArchiveSource): AsyncGenerator<PackedFile> {
+  const { Reader, ZipReader } = await import('./zip-js.ts');
+  const reader = Object.assign(new Reader(null), { size, readUint8Array: read });
+  for await (const entry of new ZipReader(reader, ZIP_OPTIONS).getEntriesGenerator())
+    if (!entry.directory) yield entry;
 }

@@ -2,12 +2,19 @@
 import { crc32 } from '../../files/crc32.ts';
 import type { ArchivedMessage } from '../archive.ts';
 import { type ExportFile, readExport } from '../read-export.ts';
-import type { ReaderDeps } from '../streams.ts';
-import { pipeline } from 'node:stream';
-import { createInflateRaw, deflateRawSync } from 'node:zlib';
+import type { ArchiveSource, PackedFile, ReaderDeps } from '../streams.ts';
+import { ZIP_OPTIONS } from '../zip-entries.ts';
+import { Reader, ZipReader } from '@zip.js/zip.js/lib/zip-core-custom.js';
+import { deflateRawSync } from 'node:zlib';
+
+async function* listZip({ read, size }: ArchiveSource): AsyncGenerator<PackedFile> {
+  const reader = Object.assign(new Reader(null), { size, readUint8Array: read });
+  for await (const entry of new ZipReader(reader, ZIP_OPTIONS).getEntriesGenerator())
+    if (!entry.directory) yield entry;
+}
 
 export const nodeHost: ReaderDeps = {
-  inflate: (chunks) => pipeline(chunks, createInflateRaw(), () => undefined),
+  listZip,
   decoder: (encoding, options) => new TextDecoder(encoding, options),
   pause: () => Promise.resolve(),
 };

@@ -10,6 +10,7 @@ import {
 } from './testing/exports.ts';
 import { expect, test } from 'vitest';
 
+const OPTIONS = { latestDay: '2026-01-01' };
 const MESSAGES = sampleMessages(60);
 const content = whatsAppExport(MESSAGES, { locale: 'en-GB', system: 'iphone' });
 const OTHERS = [
@@ -96,17 +97,43 @@ test.each([
 ])('a ZIP bomb is refused as %s before it is unpacked', async (kind, size) => {
   const bomb = zipOf([{ name: '_chat.txt', content: new Uint8Array(20_000_000), size }]);
   let unpacked = 0;
-  async function* inflate(chunks) {
-    for await (const bytes of nodeHost.inflate(chunks)) {
-      unpacked += bytes.length;
-      yield bytes;
-    }
-  }
-  const read = await readExport(
-    fileOf(bomb),
-    { ...nodeHost, inflate },
-    { latestDay: '2026-01-01' },
-  );
+  const decoder = () => ({ decode: (bytes) => ((unpacked += bytes?.length ?? 0), 'a') });
+  const read = await readExport(fileOf(bomb), { ...nodeHost, decoder }, OPTIONS);
   expect(read).toEqual({ ok: false, error: { kind } });
-  expect(unpacked).toBeLessThan(1_000_000);
+  expect(unpacked).toBeLessThanOrEqual(1_000);
+});
+
+test('a central directory above the limit is refused before it is read', async () => {
+  const directoryBytes = 40_000_000;
+  const zip = Buffer.concat([
+    zipOf([OTHERS[1]]).subarray(0, 4),
+    Buffer.alloc(directoryBytes),
+    zipOf([]),
+  ]);
+  zip.writeUInt32LE(directoryBytes, zip.length - 10);
+  zip.writeUInt32LE(4, zip.length - 6);
+  zip.writeUInt32LE(0x02014b50, 4);
+  const file = fileOf(zip);
+  let longestRead = 0;
+  const read = (from, length) => (
+    (longestRead = Math.max(longestRead, length)),
+    file.read(from, length)
+  );
+  expect((await readExport({ ...file, read }, nodeHost, OPTIONS)).error).toEqual({
+    kind: 'too-large',
+  });
+  expect(longestRead).toBeLessThan(1_000_000);
+});
+
+test('a ZIP file with too many texts is refused', async () => {
+  async function* listZip() {
+    for (let count = 0; count < 100_001; count++) yield { filename: 'a.txt' };
+  }
+  const read = await readExport(fileOf(zipOf([])), { ...nodeHost, listZip }, OPTIONS);
+  expect(read.error).toEqual({ kind: 'too-large' });
+});
+
+test('a name that leads out of its folder does not refuse the file', async () => {
+  const { value } = await importOf(zipWith({ '../notes.txt': 'x', '_chat.txt': content }));
+  expect(value.readings[0].archive.messages).toEqual(MESSAGES);
 });
