@@ -211,9 +211,11 @@ describe('a lost removal', () => {
       return (await handlers.member({ command: 'confirm', name })).join('\n');
     };
     await group.peer(ADA).reaches({ unconfirmed: { mayConfirm: true } });
-    const [, number] = new RegExp(`(\\d+)\\. .* \\(${EVE}\\) is a member`).exec(await confirm(ADA));
+    const [, right] = new RegExp(`(remove:\\w+) .* \\(${EVE}\\) is a member`).exec(
+      await confirm(ADA),
+    );
     expect(await confirm(ADA, 'without 99')).toContain('shows what it takes');
-    expect(await confirm(ADA, `without ${number}`)).toContain('the members are confirmed');
+    expect(await confirm(ADA, `without ${right}`)).toContain('the members are confirmed');
     await until(async () => expect(await confirm(BEN)).toContain(`/confirm by ${ADA}`), 120_000);
     expect(await confirm(BEN, `by ${ADA}`)).toContain('the members are confirmed');
     await ben.reaches({ healing: 'done' });
