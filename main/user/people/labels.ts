@@ -178,7 +178,7 @@ export class Labels {
     );
   }
 
-  /** Gives each member their synced label, and takes it from whoever has it here. Of two claims to a label, the higher `at` wins. */
+  /** Gives each member their synced label, and takes that label from any other person who has it on this device. Of two claims to a label, the higher `at` wins. */
   #adopt(): void {
     const synced = this.#deps.settingsStore.synced.all('label');
     const claimed = new Set<string>();
@@ -283,7 +283,7 @@ export class Labels {
     return this.#byMark.get(mark) ?? this.#link(mark, mark);
   }
 
-  /** Gives the person the mark, and merges whoever has it already into them. Returns `id`. */
+  /** Gives the mark to the person `id`. Another person who has that mark already is merged into the person `id`. Returns `id`. */
   #link(id: PersonId, mark: string): PersonId {
     const otherId = this.#byMark.get(mark);
     if (otherId === id) return id;
