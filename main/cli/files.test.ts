@@ -110,14 +110,24 @@ test.runIf(has('Linux or macOS'))('rejects an oversized file before copying it',
 });
 
 test.each([
-  ['has no room', { hasRoom: async () => false }],
-  ['starts no import', { hasRoom: async () => true, startImport: async () => null }],
-  ['throws', { hasRoom: () => Promise.reject(new Error('closed')) }],
-])('a closing peer that %s answers that the file can be sent again', async (_, files) => {
+  ['before it looks for room', { hasRoom: async () => null, startImport: async () => null }],
+  ['before the import', { hasRoom: async () => true, startImport: async () => null }],
+])('a peer that closes %s answers that the file can be sent again', async (_, files) => {
   const path = join(folder, 'report.txt');
   writeFileSync(path, 'x');
   const peer = { outbox: { rejectsCommands: true }, files };
   expect(await sendFileAt(peer, path, { text: '' })).toMatchObject({
     error: { code: 'NOT_READY' },
+  });
+});
+
+test.each([
+  ['missing.txt', 'read-failed'],
+  ['report.txt', 'write-failed'],
+])('a peer that takes no commands still names the fault with %s', async (name, reason) => {
+  writeFileSync(join(folder, 'report.txt'), 'x');
+  const peer = { outbox: { rejectsCommands: true }, files: { hasRoom: async () => false } };
+  expect(await sendFileAt(peer, join(folder, name), { text: '' })).toMatchObject({
+    error: { code: 'BAD_COMMAND', reason },
   });
 });

@@ -32,17 +32,14 @@ interface FileMessageOptions extends MessagePlacement, Tapped {
 const TOO_LARGE = badCommand('too-large', 'a file can have 4 GB at most');
 
 /** Sends the file at this path, with an optional text. */
-export async function sendFileAt(
+export function sendFileAt(
   peer: Peer,
   path: string,
   options: FileMessageOptions,
 ): Promise<SendOutcome> {
-  const outcome = await sendCopy(peer, path, options).catch((error: unknown) =>
+  return sendCopy(peer, path, options).catch((error: unknown) =>
     badCommand('write-failed', `this computer’s disk takes no copy of ${path}: ${String(error)}`),
   );
-  // A peer that closes takes no file, which is no fault of the file or the disk. The caller may try again.
-  const isRefused = !outcome.ok && outcome.error.code === 'BAD_COMMAND';
-  return isRefused && peer.outbox.rejectsCommands ? err(CLOSED_BEFORE_STORED) : outcome;
 }
 
 /** Throws if the copy cannot be written to disk. */
@@ -57,11 +54,10 @@ async function sendCopy(
   if (typeof stats !== 'object') return badCommand('read-failed', `there is no file ${path}`);
   if (!stats.isFile()) return badCommand('read-failed', `${path} is no file`);
   if (stats.size > FILE_BYTES_MAX) return TOO_LARGE;
-  if (!(await peer.files.hasRoom(stats.size))) {
+  if ((await peer.files.hasRoom(stats.size)) === false)
     return badCommand('write-failed', `this computer’s disk has no room for ${path}`);
-  }
   const fileImport = await peer.files.startImport();
-  if (fileImport === null) return badCommand('still-joining', 'the group is not open yet');
+  if (fileImport === null) return err(CLOSED_BEFORE_STORED);
   const copied = await withFileSource(path, async (original) => {
     const { metadata, parts } = isUnchanged
       ? ({ metadata: 'none', parts: [[0, original.size]] } as const)

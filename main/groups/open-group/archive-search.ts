@@ -63,9 +63,10 @@ export class ArchiveSearch {
     const file = files.completeFile(archive.id);
     if (file === null) return;
     const { feedArchive } = await import('./archive-feeder.ts');
-    const outcome = (await store.hasRoom(file.size * ROOM_FACTOR))
-      ? await feedArchive(archive, file, conversation.query, () => conversation.isClosed)
-      : 'no-room';
+    const outcome =
+      (await store.hasRoom(file.size * ROOM_FACTOR)) === true
+        ? await feedArchive(archive, file, conversation.query, () => conversation.isClosed)
+        : 'no-room';
     // A peer that is suspended meanwhile reports no room, and reads no bytes.
     const isCertain = store.stateOf(archive.id)?.localBytes === file.size;
     if (isCertain && (outcome === 'invalid' || outcome === 'no-room'))

@@ -29,7 +29,7 @@ export class GroupFiles {
     if (size > FILE_BYTES_MAX) return notReady(t.files.tooLarge);
     return catchingDiskErrors(async () => {
       const { files } = await this.#peerHandle.whenRunning();
-      if (!(await files.hasRoom(size))) return notReady(t.files.noRoom);
+      if ((await files.hasRoom(size)) === false) return notReady(t.files.noRoom);
       this.#import = await files.startImport();
       return this.#import === null ? notReady(t.errors.notOpen) : ok(null);
     });
@@ -137,7 +137,7 @@ export class GroupFiles {
   ): Promise<ResponseTo<'forwardFile'>> {
     return catchingDiskErrors(async () => {
       const { files, messages } = await this.#peerHandle.whenRunning();
-      if (!(await files.hasRoom(file.size))) return notReady(t.files.noRoom);
+      if ((await files.hasRoom(file.size)) === false) return notReady(t.files.noRoom);
       const fileImport = await files.startImport();
       if (fileImport === null) return notReady(t.errors.notOpen);
       try {
@@ -156,7 +156,7 @@ export class GroupFiles {
     return catchingDiskErrors(async () => {
       const files = await this.#whenFilesLoaded();
       const { size } = files.stateOf(messageId) ?? { size: 0 };
-      if (!(await files.hasRoom(size))) return notReady(t.files.noRoomToOpen);
+      if ((await files.hasRoom(size)) === false) return notReady(t.files.noRoomToOpen);
       const path = await files.createTemporaryCopy(messageId, name);
       return path === null ? notReady(t.files.notHere) : ok(path);
     });

@@ -574,10 +574,10 @@ export class FileSharing implements QuotaTenant {
     if (this.#index.files.get(digest)?.isDamaged === true) throw new UnreadableFileError('damaged');
   }
 
-  /** Whether the disk has space for a file of this size. */
-  async hasRoom(size: number): Promise<boolean> {
+  /** Whether the disk has space for a file of this size; null if the group is closed. */
+  async hasRoom(size: number): Promise<boolean | null> {
     await this.loaded;
-    return (await this.#components?.blobs.hasRoom(size)) === true;
+    return this.#components?.blobs.hasRoom(size) ?? null;
   }
 
   onConnected(peer: ConnectedPeer): void {
