@@ -48,6 +48,7 @@ export const LAYERS: Readonly<Record<string, readonly (readonly string[])[]>> = 
     ['hooks/'],
     ['ui/'],
     ['features/'],
+    ['group-screens.ts'],
     ['app.tsx'],
     ['call-main.tsx', 'main.tsx'],
   ],

@@ -4,13 +4,13 @@
  */
 import { fileURLToPath } from 'node:url';
 import { normalizePath, type Plugin, type Rolldown } from 'vite';
-import { GROUP_SCREENS } from './deferred-screens.ts';
 import { importsOf, type ModuleGraph } from './fast-start.ts';
 
 const idOf = (path: string): string =>
   normalizePath(fileURLToPath(new URL(`../web/peer/${path}`, import.meta.url)));
 const PAGE = idOf('index.html');
 const LAUNCH = idOf('page/launch.ts');
+const GROUP_SCREENS = idOf('page/deferred/group-screens.ts');
 const WORKER = idOf('worker/entry.ts');
 const WORKER_MAIN = idOf('worker/main.ts');
 

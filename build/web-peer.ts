@@ -8,7 +8,6 @@ import { BUILD_TARGETS } from '../shared/browsers.ts';
 import { PROTOCOL } from '../shared/protocol-number.ts';
 import { writeBrotliCopies } from './brotli-copies.ts';
 import { classicScript } from './classic-script.ts';
-import { deferredScreens } from './deferred-screens.ts';
 import { inlineFormulaStyle } from './formula-style.ts';
 import { oldBrowserNotice } from './old-browser-notice.ts';
 import { isWorkerEntry, splitPageAndWorker, workerAsEntry } from './page-and-worker.ts';
@@ -53,7 +52,7 @@ function contentSecurityPolicy(): Plugin {
 }
 
 /**
- * Routes each `import()` of a chunk through web/peer/part-loader.ts. It runs last, since Vite finds a chunk's styles by that call. The
+ * Routes each `import()` of a chunk through web/peer/part-loader.ts. It runs last, since Vite finds a chunk's imports by that call. The
  * chunks `main` and `screens` are left out: a retry uses a new URL, and the lazy chunks would import a second copy by the old one.
  */
 function retriedImports(): Plugin {
@@ -103,11 +102,9 @@ function firstFiles(parts: readonly (Rolldown.OutputAsset | Rolldown.OutputChunk
     ...reached(chunks.filter(isWorkerEntry), true),
   ];
   const others = parts.filter(
-    ({ fileName, type }) =>
-      type === 'asset' && !fileName.endsWith('.css') && !ON_DEMAND.test(fileName),
+    ({ fileName, type }) => type === 'asset' && !ON_DEMAND.test(fileName),
   );
-  const styles = scripts.flatMap(({ viteMetadata }) => [...(viteMetadata?.importedCss ?? [])]);
-  return [...new Set([...[...scripts, ...others].map(({ fileName }) => fileName), ...styles])];
+  return [...new Set([...scripts, ...others].map(({ fileName }) => fileName))];
 }
 
 /** Adds the manifest with its icons, and the service worker with the list of this build's files. */
@@ -230,7 +227,6 @@ export const webPeerConfig: InlineConfig = {
   plugins: [
     react(),
     workerAsEntry(),
-    deferredScreens(),
     noiseAtStart(),
     withoutEntities(),
     withoutCatalogues(),
@@ -249,6 +245,8 @@ export const webPeerConfig: InlineConfig = {
     target: BUILD_TARGETS,
     license: { fileName: 'licences.json' },
     assetsInlineLimit: 0,
+    // Vite never requests a chunk's style sheet a second time, so a retry would show the chunk without it.
+    cssCodeSplit: false,
     modulePreload: { polyfill: false },
     rolldownOptions: { output: { codeSplitting: splitPageAndWorker() } },
     // The largest files are loaded only when they are needed.

@@ -3,22 +3,12 @@ import { useEffect, useInsertionEffect, useState } from 'react';
 import { assertNever } from '../shared/util/assert.ts';
 import { language as activeLanguage } from '../shared/i18n/texts.ts';
 import { START_GROUP_FRAGMENT } from '../shared/invites/site.ts';
-import { CallSlot } from './features/calls/call-slots.tsx';
-import { DropZone } from './features/composer/drop-zone.tsx';
-import { StillSending } from './features/mailbox/still-sending.tsx';
-import { EarlyChat } from './features/onboarding/early-chat.tsx';
-import { GroupList } from './features/groups/group-list.tsx';
 import { GroupsButton } from './features/groups/groups-button.tsx';
-import { JoinRequestNotice } from './features/invite/join-requests.tsx';
-import { JoiningWindow } from './features/onboarding/joining-window.tsx';
 import { StartCard } from './features/onboarding/start-card.tsx';
 import type { StartFormValues } from './features/onboarding/start-form.ts';
 import { BackupDialogs } from './features/recovery/backup-dialogs.tsx';
-import { RestoreRefusedNotice } from './features/recovery/recovery-banners.tsx';
-import { ChatWindow } from './features/shell/chat-window.tsx';
 import { DamageNotice } from './features/shell/damage-notice.tsx';
 import { UnsavedNotice } from './features/shell/unsaved-notice.tsx';
-import { DialogOutlet } from './features/shell/dialog-outlet.tsx';
 import {
   EndedCard,
   ErrorFallbackCard,
@@ -37,15 +27,18 @@ import { ErrorBoundary } from './ui/error-boundary.tsx';
 import { Reload } from './ui/on-demand.tsx';
 import { DeviceDialogs } from './features/devices/device-dialogs.tsx';
 import { FailedJobsNotice } from './features/shell/failed-jobs-notice.tsx';
-import { LeavingNotice } from './features/groups/leaving-notice.tsx';
+
+/** Null while the host still loads them. */
+type Screens = typeof import('./group-screens.ts') | null;
 
 /** `onReload` replaces the plain reload, so that a browser host can activate an update first. */
-export function App({ onReload = reload }: { readonly onReload?: () => void }) {
+export function App(props: { readonly screens: Screens; readonly onReload?: () => void }) {
+  const { onReload = reload, screens } = props;
   return (
     <TouchMode>
       <Reload value={onReload}>
-        <CallSlot />
-        <Layout />
+        {screens && <screens.CallSlot />}
+        <Layout screens={screens} />
       </Reload>
     </TouchMode>
   );
@@ -55,7 +48,7 @@ function reload(): void {
   void saveDrafts().then(() => location.reload());
 }
 
-function Layout() {
+function Layout({ screens }: { readonly screens: Screens }) {
   const { language, theme } = useChat((state) => state.app.settings);
   const title = useChat(titleOf);
   // Both attributes restyle the whole page, so they are set before anything is measured.
@@ -82,36 +75,36 @@ function Layout() {
   const [attempt, setAttempt] = useState(1);
   return (
     <div className="app">
-      {hasGroups && sides.groups.shown && <GroupList sides={sides} />}
+      {hasGroups && sides.groups.shown && screens && <screens.GroupList sides={sides} />}
       <div
         className="app-main"
         onPointerDown={isOpen ? undefined : sides.closeOverlay}
         onFocus={isOpen ? undefined : sides.closeOverlay}
       >
         {!hasHeader && <GroupsButton side={sides.groups} />}
-        <JoinRequestNotice />
-        <RestoreRefusedNotice />
+        {screens && <screens.JoinRequestNotice />}
+        {screens && <screens.RestoreRefusedNotice />}
         <DamageNotice />
         <FailedJobsNotice />
-        <LeavingNotice />
+        {screens && <screens.LeavingNotice />}
         <UnsavedNotice />
-        <DropZone />
+        {screens && <screens.DropZone />}
         <ErrorBoundary
           key={attempt}
           fallback={<ErrorFallbackCard onRetry={() => setAttempt(attempt + 1)} />}
         >
-          <Screen sides={sides} />
+          <Screen screens={screens} sides={sides} />
         </ErrorBoundary>
       </div>
-      <StillSending />
-      <DialogOutlet />
+      {screens && <screens.StillSending />}
+      {screens && <screens.DialogOutlet />}
       <DeviceDialogs />
       <BackupDialogs />
     </div>
   );
 }
 
-function Screen({ sides }: { readonly sides: Sidebars }) {
+function Screen({ screens, sides }: { readonly screens: Screens; readonly sides: Sidebars }) {
   const phase = useChat((state) => state.phase);
   const { selected, start } = useChat((state) => state.app);
   // Held here so that the form keeps its values after a refused or cancelled attempt.
@@ -138,7 +131,8 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
   useEffect(() => {
     if (phase.kind === 'open') setTyped({});
   }, [phase.kind]);
-  if (earlyChat !== null) return <EarlyChat key={earlyChat} sides={sides} />;
+  if (earlyChat !== null)
+    return screens ? <screens.EarlyChat key={earlyChat} sides={sides} /> : <LoadingCard />;
   switch (phase.kind) {
     case 'loading':
     case 'opening':
@@ -149,11 +143,20 @@ function Screen({ sides }: { readonly sides: Sidebars }) {
       // Behind the dialog that links this device, a form for joining would mislead.
       return isLinking ? null : <StartCard start={start} typed={typed} onType={setTyped} />;
     case 'joining':
-      return <JoiningWindow key={selected} phase={phase} sides={sides} />;
+      return screens ? (
+        <screens.JoiningWindow key={selected} phase={phase} sides={sides} />
+      ) : (
+        <LoadingCard />
+      );
     case 'switching':
     case 'open':
+      if (screens === null) return <LoadingCard />;
       return (
-        <ChatWindow key={windowKey} phase={phase.kind === 'open' ? phase : null} sides={sides} />
+        <screens.ChatWindow
+          key={windowKey}
+          phase={phase.kind === 'open' ? phase : null}
+          sides={sides}
+        />
       );
     case 'ended':
       return <EndedCard error={phase.error} onJoin={() => setTyped({ mode: 'invite' })} />;

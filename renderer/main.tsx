@@ -8,6 +8,7 @@ import { must } from '../shared/util/assert.ts';
 import { App } from './app.tsx';
 import { findBridge } from './bridge.ts';
 import { guardAgainstDoubleTaps } from './double-tap.ts';
+import * as screens from './group-screens.ts';
 import { stopCaretWhenIdle } from './idle-caret.ts';
 import { createChatStore } from './store/chat-store.ts';
 import { ChatProvider } from './store/store-context.tsx';
@@ -19,6 +20,6 @@ stopCaretWhenIdle(document.documentElement);
 guardAgainstDoubleTaps();
 createRoot(root).render(
   <ChatProvider chat={createChatStore(bridge)}>
-    <App />
+    <App screens={screens} />
   </ChatProvider>,
 );

@@ -19,6 +19,7 @@ import { BUNDLED_CATALOGUES } from '../../shared/i18n/bundled-catalogues.ts';
 import { BROWSER_CAPABILITIES } from '../../shared/ipc/capabilities.ts';
 import type { Theme } from '../../shared/ipc/contract.ts';
 import { App } from '../app.tsx';
+import * as screens from '../group-screens.ts';
 import { createChatStore } from '../store/chat-store.ts';
 import { ChatProvider } from '../store/store-context.tsx';
 import { createFakeBridge, type FakeBridge } from './fake-bridge.ts';
@@ -81,7 +82,7 @@ function show(name: string): void {
   if (dialog !== undefined) setTimeout(() => chat.actions.openDialog(dialog));
   root.render(
     <ChatProvider chat={chat}>
-      <App />
+      <App screens={screens} />
     </ChatProvider>,
   );
 }

@@ -1,6 +1,7 @@
 /** Renders the whole app on a fake bridge. */
 import { render } from '@testing-library/react';
 import { App } from '../app.tsx';
+import * as screens from '../group-screens.ts';
 import { type ChatStore, createChatStore } from '../store/chat-store.ts';
 import { ChatProvider } from '../store/store-context.tsx';
 import type { FakeBridge } from './fake-bridge.ts';
@@ -17,7 +18,7 @@ export function renderApp(
   const chat = createChatStore(fake.bridge);
   const { unmount } = render(
     <ChatProvider chat={chat}>
-      <App />
+      <App screens={screens} />
     </ChatProvider>,
   );
   return {

@@ -7,11 +7,6 @@ import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useMediaQuery } from '../../hooks/use-media-query.ts';
 import { isFormField } from '../../hooks/input-method.ts';
 import { TouchContext } from '../../ui/touch/touch-context.ts';
-import '../../styles/touch/controls.css';
-import '../../styles/touch/conversation.css';
-import '../../styles/touch/keyboard.css';
-import '../../styles/touch/screens.css';
-import '../../styles/touch/sheets.css';
 
 /** A viewport below this height belongs to a phone in landscape with its keyboard open, pixels. */
 const LOW_HEIGHT = 240;

@@ -21,7 +21,7 @@ import { pageTexts } from '../i18n/texts.ts';
 import type { WorkerMessage } from '../messages.ts';
 import { tapTargetIn } from '../push-messages.ts';
 import { createBridge } from './bridge.ts';
-import { InstallMenuItem } from './deferred/install-menu-item.tsx';
+import { screensStore } from './deferred/load-screens.ts';
 import { AddIconHint, PasteHint } from './icon-hints.tsx';
 import { InstallHint, useInstallPrompt } from './install-hint.tsx';
 import {
@@ -165,6 +165,7 @@ function ChatPage(props: {
   useAppBadge(useChat(totalUnreadOf));
   usePersistentStorage(useChat(({ app }) => app.groups.length));
   const { isUpdateReady, questions } = usePage();
+  const screens = useStore(screensStore);
   const { theme } = useChat(({ app }) => app.settings);
   const selected = useChat(({ app }) => app.selected);
   const title = useChat(groupTitle);
@@ -219,10 +220,10 @@ function ChatPage(props: {
       )}
       <div className="page-app">
         <HostHint value={hints}>
-          <HostMenuItems value={<InstallMenuItem />}>
+          <HostMenuItems value={screens && <screens.InstallMenuItem />}>
             <NotificationPermission onAccept={props.onNotify}>
               <LoadingScreen value={loading}>
-                <App onReload={props.onUpdate} />
+                <App screens={screens} onReload={props.onUpdate} />
               </LoadingScreen>
             </NotificationPermission>
           </HostMenuItems>

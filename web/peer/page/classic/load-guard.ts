@@ -44,5 +44,5 @@ function onError({ target }: Event): void {
 }
 
 addEventListener('error', onError, true);
-// The styles of lazy chunks come later, and have their own error boundary.
+// Lazy chunks come later, and have their own error boundary.
 addEventListener('load', () => removeEventListener('error', onError, true));

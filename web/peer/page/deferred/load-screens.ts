@@ -3,7 +3,7 @@ import { createStore } from 'zustand/vanilla';
 import { createPartLoader } from '../../part-loader.ts';
 import { trackPart } from '../overdue.ts';
 
-export type GroupScreens = typeof import('./group-screens.ts');
+type GroupScreens = typeof import('./group-screens.ts');
 
 /** Null until they have loaded. */
 export const screensStore = createStore<GroupScreens | null>(() => null);
