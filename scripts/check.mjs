@@ -1,10 +1,11 @@
 /**
  * `npm run check`: runs the type check (for the pinned and the oldest Electron), lint, format and dead code checks in
  * parallel. Only the source is type-checked; the other checks also cover tests. Prints the failures, and one summary
- * line per check. With `--set-up-tests` it meanwhile installs and builds what the test suites need.
+ * line per check, and its processor time. With `--set-up-tests` it meanwhile installs and builds what the test suites need.
  */
 import { delimiter, join } from 'node:path';
 import { targets } from './lib/freshness.mjs';
+import { ProcessorTime } from './lib/linux/processor-time.mjs';
 import { readOptions } from './lib/options.mjs';
 import { nodeModules, projectNode } from './lib/paths.mjs';
 import { capture } from './lib/processes.mjs';
@@ -30,6 +31,8 @@ const checks = /** @type {const} */ ([
 
 runScript(async () => {
   const { values } = readOptions({ options: { 'set-up-tests': { type: 'boolean' } } });
+  const used = new ProcessorTime();
+  used.watch(process.pid);
   await setUp({});
   const bin = join(nodeModules, '.bin');
   const env = { PATH: `${bin}${delimiter}${process.env['PATH'] ?? ''}` };
@@ -45,5 +48,8 @@ runScript(async () => {
   );
   if (values['set-up-tests'])
     await setUp({ ...wantedBy('long'), meanwhile: () => buildIfStale(targets) });
-  return (await checking).every(Boolean) ? 0 : 1;
+  const isOk = (await checking).every(Boolean);
+  const seconds = used.stop();
+  if (seconds !== null) say(`  ${seconds} s of processor time`);
+  return isOk ? 0 : 1;
 });

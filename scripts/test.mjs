@@ -1,11 +1,12 @@
 /**
  * `npm test`, and with `--long` `npm run test:long`: sets up, builds, and runs the suite's tiers, continuing
- * after a failed tier. Finally prints the slowest files, each skipped, flaky or failed test, each tier's duration, and the total
+ * after a failed tier. Finally prints the slowest files, each skipped, flaky or failed test, each tier's duration and processor time, and the total
  * `N passed, N failed`. `--tier NAME`, once or several times, runs only those tiers. `--all` runs all the volume
  * instead of the commit's sample, and with `--forbid-skips` a skipped test is a failure.
  */
 import { describeSlowest } from './lib/file-times.mjs';
 import { targets } from './lib/freshness.mjs';
+import { ProcessorTime } from './lib/linux/processor-time.mjs';
 import { oneOf, readOptions } from './lib/options.mjs';
 import { capture } from './lib/processes.mjs';
 import { describeFailure } from './lib/report.mjs';
@@ -44,7 +45,9 @@ runScript(async () => {
   let passed = 0;
   const run = async (/** @type {import('./lib/tiers.mjs').TierName} */ name) => {
     const begin = performance.now();
-    const outcome = await tiers[name](suite, []);
+    const used = new ProcessorTime();
+    const outcome = await tiers[name]({ suite, args: [], onStart: (pid) => used.watch(pid) });
+    const seconds = used.stop();
     passed += outcome.passed;
     skipped.push(...outcome.skipped);
     times.push(...outcome.times);
@@ -53,7 +56,8 @@ runScript(async () => {
     const result = outcome.code === 0 ? 'ok' : outcome.code === 124 ? 'TOOK TOO LONG' : 'FAILED';
     lines.push(
       `${name.padEnd(12)} ${result.padEnd(14)} ${String(outcome.passed).padStart(5)} passed ` +
-        `${String(outcome.failures.length).padStart(3)} failed ${secondsSince(begin).padStart(7)} s`,
+        `${String(outcome.failures.length).padStart(3)} failed ${secondsSince(begin).padStart(7)} s` +
+        (seconds === null ? '' : ` ${String(seconds).padStart(6)} s of processor time`),
     );
     console.log(`━━ ${name}: ${result} ━━`);
   };

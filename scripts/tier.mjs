@@ -30,5 +30,5 @@ runScript(async () => {
     throw new UserError(`There is no tier "${name}". There are: ${Object.keys(tiers).join(', ')}`);
   }
   await buildIfStale(targets);
-  return (await tiers[/** @type {keyof typeof tiers} */ (name)](suite, args)).code;
+  return (await tiers[/** @type {keyof typeof tiers} */ (name)]({ suite, args })).code;
 });

@@ -94,7 +94,7 @@ export function passThrough(command, args, options = {}) {
  * signalled. Returns the exit code, or 124 on timeout.
  * @param {string} command
  * @param {readonly string[]} args
- * @param {RunOptions & { limitMs: number, isBackground?: boolean }} options
+ * @param {RunOptions & { limitMs: number, isBackground?: boolean, onStart?: ((pid: number) => void) | undefined }} options
  * @returns {Promise<number>}
  */
 export async function runGroup(command, args, options) {
@@ -103,6 +103,7 @@ export async function runGroup(command, args, options) {
     stdio: ['ignore', 'inherit', 'inherit'],
     detached: !isWindows,
   });
+  if (child.pid !== undefined) options.onStart?.(child.pid);
   if (options.isBackground && child.pid !== undefined) void yieldToAllOthers(child.pid);
   let timeIsUp = false;
   const stop = () => endGroup(child, 'SIGTERM');

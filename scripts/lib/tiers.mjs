@@ -14,6 +14,7 @@ import { retryFailed } from './retry.mjs';
 /** @typedef {import('./report.mjs').Outcome} Outcome */
 /** @typedef {'unit' | 'integration' | 'sim' | 'fuzz' | 'processes' | 'app' | 'stories' | 'year'} TierName */
 /** @typedef {'short' | 'long' | 'both'} Suite `long` is the files named `*.long.test.*` or `*.story.test.ts`, `short` all others. */
+/** @typedef {{ suite: Suite, args: readonly string[], onStart?: (pid: number) => void }} Run `onStart` gets each process that the tier starts. */
 
 const minuteMs = 60_000;
 /** A fixed seed makes a commit's result reproducible. `npm run fuzz` uses a fresh one. */
@@ -22,20 +23,20 @@ const SEED = '--seed=1';
 /** A tier in the background may have to wait for all the others. */
 const BACKGROUND = { isBackground: true, limitMs: 80 * minuteMs };
 
-/** @type {Readonly<Record<TierName, (suite: Suite, args: readonly string[]) => Promise<Outcome>>>} */
+/** @type {Readonly<Record<TierName, (run: Run) => Promise<Outcome>>>} */
 export const tiers = {
-  unit: (suite, args) => runVitest(suite, ['--project=unit:*', ...args]),
-  integration: (suite, args) => runVitest(suite, ['--project=integration:*', ...args]),
-  sim: (suite, args) => runVitest(suite, ['--project=sim', ...args], BACKGROUND),
-  fuzz: (_, args) => runFuzzers(args.length > 0 ? args : [SEED]),
-  processes: (suite, args) => runVitest(suite, ['--project=processes', ...args]),
-  app: async (suite, args) => {
-    const first = await runVitest(suite, ['--project=app', ...args]);
+  unit: (run) => runVitest('unit:*', run),
+  integration: (run) => runVitest('integration:*', run),
+  sim: (run) => runVitest('sim', run, BACKGROUND),
+  fuzz: (run) => runFuzzers(run.args.length > 0 ? run : { ...run, args: [SEED] }),
+  processes: (run) => runVitest('processes', run),
+  app: async (run) => {
+    const first = await runVitest('app', run);
     if (!process.env['CI']) return first;
-    return retryFailed(first, (file) => runVitest(suite, ['--project=app', file]));
+    return retryFailed(first, (file) => runVitest('app', { ...run, args: [file] }));
   },
-  stories: (suite, args) => runVitest(suite, ['--project=stories', ...args], BACKGROUND),
-  year: (suite, args) => runVitest(suite, ['--project=year', ...args], BACKGROUND),
+  stories: (run) => runVitest('stories', run, BACKGROUND),
+  year: (run) => runVitest('year', run, BACKGROUND),
 };
 
 /**
@@ -83,11 +84,12 @@ function outcomeOfPrograms(passed, failed, code) {
   return { passed, skipped: [], failures, flaky: [], times: [], code };
 }
 
-/** @param {readonly string[]} args @returns {Promise<Outcome>} */
-async function runFuzzers(args) {
+/** @param {Run} run @returns {Promise<Outcome>} */
+async function runFuzzers({ args, onStart }) {
   const code = await runGroup(projectNode, [join(root, 'e2e', 'fuzz', 'run.ts'), ...args], {
     env: pathWithProjectTools(),
     limitMs: 10 * minuteMs,
+    onStart,
   });
   return code === 0
     ? outcomeOfPrograms(1, [], 0)
@@ -95,11 +97,11 @@ async function runFuzzers(args) {
 }
 
 /**
- * @param {Suite} suite
- * @param {readonly string[]} args
+ * @param {string} project
+ * @param {Run} run
  * @returns {Promise<Outcome>}
  */
-async function runVitest(suite, args, options = { limitMs: 70 * minuteMs }) {
+async function runVitest(project, { args, onStart, suite }, options = { limitMs: 70 * minuteMs }) {
   const folder = await mkdtemp(join(tmpdir(), 'lockstep-tests-'));
   try {
     const report = join(folder, 'report.json');
@@ -113,7 +115,8 @@ async function runVitest(suite, args, options = { limitMs: 70 * minuteMs }) {
       `--reporter=${join(root, 'scripts', 'lib', 'file-times.mjs')}`,
       `--reporter=${join(root, 'scripts', 'lib', 'skipped-tests.mjs')}`,
     ];
-    const code = await runGroup(projectNode, [vitest, 'run', ...reporters, ...args], {
+    const words = [vitest, 'run', ...reporters, `--project=${project}`, ...args];
+    const code = await runGroup(projectNode, words, {
       // Hundreds of peers and workers load the same files, so share a compile cache.
       env: {
         ...pathWithProjectTools(),
@@ -122,6 +125,7 @@ async function runVitest(suite, args, options = { limitMs: 70 * minuteMs }) {
         LOCKSTEP_FILE_TIMES: times,
         LOCKSTEP_SKIPPED_TESTS: skipped,
       },
+      onStart,
       ...options,
     });
     return await readOutcome({ report, times, skipped }, code);
