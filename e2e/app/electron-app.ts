@@ -32,6 +32,7 @@ import { must } from '../../shared/util/assert.ts';
 import { t } from '../../shared/i18n/texts.ts';
 import { ISOLATED_ENV } from '../setup/isolated-env.ts';
 import { WINDOW_POLL } from '../setup/poll.ts';
+import './lean-debugging.ts';
 import { PageConsole } from './page-console.ts';
 
 const repository = fileURLToPath(new URL('../..', import.meta.url));
