@@ -8,12 +8,14 @@ import { Socket } from 'node:net';
 import type { Crypto } from '../../main/peer/platform/crypto.ts';
 import type { Files } from '../../main/peer/platform/files.ts';
 import type { DhtOptions } from '../../main/peer/platform/network.ts';
+import type { Sql } from '../../main/peer/platform/sql.ts';
 import type { WorkerPort, Workers } from '../../main/peer/platform/workers.ts';
 import type { StorageReply, StorageRequest } from '../../main/peer/storage/storage-messages.ts';
 import { serveStorage } from '../../main/peer/storage/storage-server.ts';
 import { crypto } from '../../main/platform/crypto.ts';
 import { files } from '../../main/platform/files.ts';
 import { network } from '../../main/platform/network.ts';
+import { sql } from '../../main/platform/sql.ts';
 import { webSockets } from '../../main/platform/websocket.ts';
 import { workers } from '../../main/platform/workers.ts';
 import { network as browserNetwork } from '../../web/peer/platform/network.ts';
@@ -21,6 +23,7 @@ import { asTask, installClock } from './clock.ts';
 import { LOOPBACK } from './connections.ts';
 import { resetDht } from './dht.ts';
 import { installHttp } from './http.ts';
+import { withLateStatements } from './late-statements.ts';
 import { memoised } from './memoised.ts';
 import { resetNetworks } from './networks.ts';
 import { resetOutages, whenDiskRuns } from './outages.ts';
@@ -30,6 +33,8 @@ import { memoryTransport, resetListeners } from './transport.ts';
 import { resetLine } from './slow-line.ts';
 
 const realFiles = { ...files };
+const realSql = { ...sql };
+const quickSql: Partial<Sql> = { open: (...path) => withLateStatements(realSql.open(...path)) };
 const quickCrypto: Partial<Crypto> = {
   // Each app checks the same signatures at each start.
   signingKey: memoised(crypto.signingKey),
@@ -52,6 +57,7 @@ export function installPlatform(seed: number): void {
   resetNetworks();
   resetDht();
   Object.assign(crypto, quickCrypto);
+  Object.assign(sql, quickSql);
   Object.assign(files, serialFiles());
   Object.assign(workers, { startStorage });
   Object.assign(network, browserNetwork, {
