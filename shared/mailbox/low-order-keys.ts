@@ -9,8 +9,14 @@ export const LOW_ORDER_KEYS: readonly string[] = [
   ...['ec', 'ed', 'ee'].map((first) => `${first}${'ff'.repeat(30)}7f`),
 ];
 
+/** X25519 ignores the highest bit. */
+const SPELLINGS: ReadonlySet<string> = new Set(
+  LOW_ORDER_KEYS.flatMap((key) => [
+    key,
+    key.slice(0, -2) + (Number.parseInt(key.slice(-2), 16) | 0x80).toString(16),
+  ]),
+);
+
 export function isLowOrderKey(key: string): boolean {
-  // X25519 ignores the highest bit.
-  const last = Number.parseInt(key.slice(-2), 16) & 0x7f;
-  return LOW_ORDER_KEYS.includes(key.slice(0, -2) + last.toString(16).padStart(2, '0'));
+  return SPELLINGS.has(key);
 }

@@ -64,21 +64,31 @@ export class StatusReporter {
     return lifecycle.isReadOnly ? disconnectedStatus(status) : status;
   }
 
+  /** The members of {@link current}, without the fields that extensions add. It costs much less. */
+  members(): readonly MemberDevice[] {
+    return this.#deps.runner.replica === null ? [] : this.#membersOf(this.ofReplica());
+  }
+
+  #membersOf({ members: known, peers }: ReplicaStatus): readonly MemberDevice[] {
+    const { memberDescriber, network } = this.#deps;
+    const listed = { members: memberDescriber.withLoggedMembers(known), peers };
+    return listed.members
+      .filter((member) => memberDescriber.isListed(member))
+      .map((member) => memberDescriber.describe(withOwnAddress(member, network), listed));
+  }
+
   /** Turns the replica's status into the peer's, by adding the fields from the roster, the directories, the network and the extensions. */
   extend(status: ReplicaStatus): PeerStatus {
-    const { directories, group, memberDescriber, network } = this.#deps;
+    const { directories, group, network } = this.#deps;
     const direct = group.roster.direct;
     const roots = group.knownGroup?.roots;
     const founder = roots?.founder;
     const former = roots?.fork?.former;
-    const listed = { ...status, members: memberDescriber.withLoggedMembers(status.members) };
     return this.#withExtensions({
       ...status,
       groupId: hexOf(group.knownGroup?.id ?? new Uint8Array(0)),
       ...(former && { formerGroupIds: former.map(({ id }) => hexOf(id)) }),
-      members: listed.members
-        .filter((member) => memberDescriber.isListed(member))
-        .map((member) => memberDescriber.describe(withOwnAddress(member, network), listed)),
+      members: this.#membersOf(status),
       ...(firstDeviceOf(group.selfPerson) !== group.self && { person: group.selfPerson }),
       groupName: directories.profiles.groupName,
       ...(directories.topics.all.length > 0 && { topics: directories.topics.all }),

@@ -1,5 +1,6 @@
 /** Builds the mailbox's part of a peer's status. */
 import { hasFeature, LIMITATION } from '../../../shared/features.ts';
+import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { isFormerMember } from '../../../shared/model.ts';
 import {
   isRelayUnavailable,
@@ -22,6 +23,8 @@ interface StatusSources extends Pick<
 > {
   readonly mailStore: MailStore;
   readonly topology: MailTopology;
+  /** See `MailTopology.absent`. */
+  readonly absent: readonly MailDevice[];
   readonly running: RunningMailbox | null;
   readonly isOn: boolean;
   readonly isParticipating: boolean;
@@ -45,7 +48,7 @@ export function mailboxStatusOf(sources: StatusSources): MailboxStatus {
   const mayAnswer = relays.some((relay) => relay.state === 'connecting' || relay.state === 'ok');
   const mayLackExpiredMail =
     running?.joiner?.hasMissedWelcome === true ||
-    mailStore.machine.mayLackExpiredMail(topology.absent, wallNow());
+    mailStore.machine.mayLackExpiredMail(sources.absent, wallNow());
   const hasJustReturned = isOn && mayAnswer && mailStore.machine.hasJustReturned(wallNow());
   return {
     state: !isParticipating ? 'opted-out' : isOn ? 'on' : 'joining',
@@ -78,14 +81,14 @@ function lostServerOf(
 }
 
 function roomStatusOf(sources: StatusSources): Pick<MailboxStatus, 'isFull' | 'silentSince'> {
-  const { directories, group, isFetching, isOn, mailStore, topology } = sources;
+  const { absent, directories, group, isFetching, isOn, mailStore } = sources;
   const { joining, members } = mailStore.data;
   const isFull = isOn
     ? directories.mail.isFull(group.roster)
     : joining?.isRefused && joining.isFull;
   // Silence counts only from when this device could read mail, and only once it has read what is waiting.
   const readsSince = directories.mail.deviceOf(group.self)?.publishedAt ?? Infinity;
-  const silent = (isFetching ? [] : topology.absent).flatMap(({ member: { key }, publishedAt }) => {
+  const silent = (isFetching ? [] : absent).flatMap(({ member: { key }, publishedAt }) => {
     const since = Math.max(members[key]?.heardAt ?? 0, publishedAt, readsSince);
     return wallNow() - since > SILENCE_MS ? [[key, since] as const] : [];
   });
@@ -97,7 +100,7 @@ function roomStatusOf(sources: StatusSources): Pick<MailboxStatus, 'isFull' | 's
 
 /** True if some member's browser can't send pushes itself. The source is the member's HELLO, or its newest letter if it is offline. */
 function phonesNeedComputer({ onlinePeers, mailStore, status }: StatusSources): boolean {
-  const members = status.current().members.filter((member) => !isFormerMember(member));
+  const members = status.members().filter((member) => !isFormerMember(member));
   return members.some(({ features = 0, key, learner }) => {
     if (learner !== true) return false;
     if (onlinePeers.hasAnnouncedLearner(key)) return hasFeature(features, LIMITATION.noPush);

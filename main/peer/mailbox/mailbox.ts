@@ -2,6 +2,7 @@
  * A peer's mailbox: sealed envelopes on Nostr relays for members that are offline (docs/mailbox.md). This class is its API and reports its
  * status; `MailboxLifecycle` turns it on and off.
  */
+import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import type { DeliveryStatus } from '../../../shared/mailbox/machine.ts';
 import { holdsChange } from '../../../shared/mailbox/overlap.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
@@ -315,11 +316,14 @@ export class Mailbox implements StatusExtension {
     return machine.deliveryStatus(this.topology.mailGroup, wallNow());
   }
 
-  #statusWith(due: Omit<DeliveryStatus, 'deliveries' | 'unsent'>): MailboxStatus | null {
+  #statusWith(
+    due: Omit<DeliveryStatus, 'deliveries' | 'unsent'>,
+    absent: readonly MailDevice[],
+  ): MailboxStatus | null {
     const { isFetching, isOn, mailStore, running, shouldRun, isParticipating } =
       this.#mailboxLifecycle;
     if (mailStore === null || !(isOn || shouldRun)) return null;
-    const parts = { ...this.#deps, topology: this.topology, mailStore, running };
+    const parts = { ...this.#deps, topology: this.topology, absent, mailStore, running };
     return mailboxStatusOf({ ...parts, isFetching, isOn, isParticipating, ...due });
   }
 
@@ -329,7 +333,8 @@ export class Mailbox implements StatusExtension {
     if (this.#mailboxLifecycle.isClosed) return;
     const { deliveries, unsent, ...due } = this.#deliveryStatus();
     const running = this.#running;
-    const hasAbsent = this.topology.absent.length > 0;
+    const { absent } = this.topology;
+    const hasAbsent = absent.length > 0;
     // A fork is no record. Every letter names it.
     const owesFork =
       this.#deps.options.fork?.kind === 'create' &&
@@ -341,7 +346,7 @@ export class Mailbox implements StatusExtension {
       other:
         owesFork || (running !== null && due.unwelcomed > 0) ? 'actions' : (running?.debt ?? null),
     });
-    this.#status = this.#statusWith(due);
+    this.#status = this.#statusWith(due, absent);
     const before = this.#reported;
     this.#reported = {
       // `lacksHistory` shows in `PeerStatus.succession`.

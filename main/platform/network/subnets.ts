@@ -1,6 +1,7 @@
 /** Classifies IP addresses by the network that they are in. */
 import { BlockList, isIP } from 'node:net';
 import type { Whereabouts } from '../../../shared/status/peer.ts';
+import { lazy } from '../../../shared/util/lazy.ts';
 import { type Interfaces, listInterfaces, machineHosts } from './interfaces.ts';
 
 /** Private, link-local and VPN (shared) address ranges. */
@@ -14,8 +15,10 @@ const PRIVATE = [
   'fe80::/10',
 ];
 
+const privateNetworks = lazy(() => subnets(PRIVATE));
+
 export function isPrivateHost(host: string): boolean {
-  return isIn(subnets(PRIVATE), host);
+  return isIn(privateNetworks(), host);
 }
 
 /** Loopback counts too. */
@@ -35,9 +38,9 @@ export function originOf(remoteAddress: string): {
 /** See `Whereabouts`. `hosts` has the best address of each other peer. */
 export function whereaboutsOf(hosts: readonly string[], interfaces: Interfaces): Whereabouts {
   if (machineHosts(interfaces).length === 0) return 'no-network';
+  if (hosts.length === 0 || !hosts.every(isPrivateHost)) return 'unknown';
   const own = ownNetworks(interfaces);
-  const isElsewhere = (host: string): boolean => isPrivateHost(host) && !isIn(own, host);
-  return hosts.length > 0 && hosts.every(isElsewhere) ? 'other-network' : 'unknown';
+  return hosts.some((host) => isIn(own, host)) ? 'unknown' : 'other-network';
 }
 
 function ownNetworks(interfaces: Interfaces = listInterfaces()): BlockList {
