@@ -258,10 +258,16 @@ const STORIES = '**/*.story.test.ts';
  * The test files that match these globs. LOCKSTEP_SUITE selects by name: `long` takes `*.long.test.*`, `short` all others.
  * Without it Vitest finds both, so that any file can be run by its name.
  */
-function testsIn(...globs: readonly string[]): { include: string[]; exclude: string[] } {
+function testsIn(
+  globs: readonly string[],
+  except: readonly string[] = [],
+): { include: string[]; exclude: string[] } {
   const suite = process.env['LOCKSTEP_SUITE'];
   const other = { short: '**/*.long.test.*', long: '**/!(*.long).test.*' }[suite ?? ''];
-  return { include: [...globs], exclude: [...defaultExclude, STORIES, ...(other ? [other] : [])] };
+  return {
+    include: [...globs],
+    exclude: [...defaultExclude, STORIES, ...(other ? [other] : []), ...except],
+  };
 }
 
 /** The unit tests among the files that match these globs. */
@@ -275,11 +281,14 @@ function unitTestsIn(
 
 /** The unit tests without a DOM. */
 const NODE_TESTS = ['{shared,main,preload,teaching,scripts,web}/**/*.test.ts', 'e2e/*.test.ts'];
-/** Only Vite's module runner can replace a module, or load it again. */
+const NODE_INTEGRATION_TESTS =
+  '{main,preload,teaching,scripts,web,e2e/setup,shared/archive}/**/*.{integration,long}.test.ts';
+/** Only Vite's module runner can replace a module or its export, or load it again. */
+const MOCKING = /\bvi\.(?:mock|doMock|resetModules)\(|import \* as (\w+) from[^]*\bspyOn\(\1,/;
 const MOCKING_TESTS = repositoryFiles().filter(
   (file) =>
     /^(?:main|preload|scripts|web)\/.*\.test\.ts$/.test(file) &&
-    /\bvi\.(?:mock|doMock|resetModules)\(/.test(readFileSync(root + file, 'utf8')),
+    MOCKING.test(readFileSync(root + file, 'utf8')),
 );
 
 /** Most of these files take less time than the start of a process, so they share one. */
@@ -311,16 +320,19 @@ const asIntegration = {
   sequence: { groupOrder: 1 },
 };
 
+const SHARED_MODULES = `${root}e2e/setup/shared-modules.ts`;
+
 /** Node's own loader is faster than Vite's. The files of a process then share their modules. */
 const onNodeLoader = {
   isolate: false,
+  setupFiles: [...inNode.setupFiles, SHARED_MODULES],
   experimental: { viteModuleRunner: false, nodeLoader: false },
 };
 
 /** These tests only compute, and get the time that the others leave. Their limits are in virtual time or processor time. */
 const inBackground = {
-  ...common,
   ...onNodeLoader,
+  ...common,
   testTimeout: 0,
   hookTimeout: 0,
   maxWorkers: availableParallelism(),
@@ -368,21 +380,26 @@ const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] =
   {
     ...inNode,
     ...asIntegration,
+    ...onNodeLoader,
     name: 'integration:node',
-    ...testsIn(
-      '{main,preload,teaching,scripts,web,e2e/setup,shared/archive}/**/*.{integration,long}.test.ts',
-    ),
+    ...testsIn([NODE_INTEGRATION_TESTS], MOCKING_TESTS),
+  },
+  {
+    ...inNode,
+    ...asIntegration,
+    name: 'integration:mocks',
+    ...testsIn(MOCKING_TESTS.filter((file) => /\.(?:integration|long)\./.test(file))),
   },
   {
     ...inDom,
     ...asIntegration,
     name: 'integration:dom',
-    ...testsIn('{renderer,teaching,web}/**/*.{integration,long}.test.tsx'),
+    ...testsIn(['{renderer,teaching,web}/**/*.{integration,long}.test.tsx']),
   },
   {
     ...onPrograms,
     name: 'processes',
-    ...testsIn('e2e/processes/**/*.test.ts'),
+    ...testsIn(['e2e/processes/**/*.test.ts']),
     maxWorkers: 3,
     sequence: { groupOrder: 2 },
   },
@@ -391,7 +408,7 @@ const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] =
     name: 'app',
     // Each poll queries a window, which shares the cores with the test.
     expect: { poll: WINDOW_POLL },
-    ...testsIn('e2e/app/**/*.test.ts'),
+    ...testsIn(['e2e/app/**/*.test.ts']),
     // Windows on one display share its clipboard, so files run one at a time. Without a display, each test opens its own.
     maxWorkers: hasDisplay() ? 1 : 2,
     fileParallelism: !hasDisplay(),
@@ -402,11 +419,11 @@ const projects: readonly NonNullable<TestProjectInlineConfiguration['test']>[] =
     name: 'stories',
     include: process.env['LOCKSTEP_SUITE'] === 'short' ? [] : [`{main,web,e2e}/${STORIES}`],
     runner: `${root}e2e/host/story-runner.ts`,
-    setupFiles: [...common.setupFiles, `${root}e2e/host/story-waits.ts`],
+    setupFiles: [...common.setupFiles, SHARED_MODULES, `${root}e2e/host/story-waits.ts`],
     restoreMocks: true,
   },
-  { ...inBackground, name: 'sim', ...testsIn('{shared,e2e}/sim/**/*.long.test.ts') },
-  { ...inBackground, name: 'year', ...testsIn('e2e/year/**/*.test.ts') },
+  { ...inBackground, name: 'sim', ...testsIn(['{shared,e2e}/sim/**/*.long.test.ts']) },
+  { ...inBackground, name: 'year', ...testsIn(['e2e/year/**/*.test.ts']) },
 ];
 
 export default defineConfig({

@@ -3,7 +3,7 @@ import { generateKeyPairSync, sign, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
 import { createServer } from 'node:https';
 import tls from 'node:tls';
-import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
+import { afterAll, afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { UpdaterRequests } from './updates/updater-requests.ts';
 import { LINK_PREVIEW_NETWORK } from '../link-preview/network.ts';
 import { httpRequest } from '../platform/http.ts';
@@ -55,6 +55,9 @@ beforeEach(() => {
     type === 'system' ? STORE : defaults,
   );
 });
+
+// The product reads the system's store once a day, so this file can't share its modules with another.
+afterAll(() => void vi.resetModules());
 
 afterEach(() => {
   vi.restoreAllMocks();
