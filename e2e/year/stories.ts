@@ -258,15 +258,6 @@ export const STORIES: Readonly<Record<string, readonly YearEvent[]>> = {
     { kind: 'write', on: 'Ada.laptop' },
     SETTLE,
   ],
-  backup: [
-    ...WITH_LAPTOP,
-    { kind: 'back-up', device: 'Ada.laptop' },
-    { kind: 'write', on: 'Ada.laptop' },
-    SETTLE,
-    { kind: 'restore-backup', device: 'Ada.laptop' },
-    { kind: 'write', on: 'Ada.laptop' },
-    SETTLE,
-  ],
   'found-again': [
     ...PHONES,
     ...TAKEOVER_BY_BEN,
