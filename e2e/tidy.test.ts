@@ -37,6 +37,7 @@ const knownMigrations: Readonly<Record<string, string>> = {
   '0017-spare-entries.ts': '900adb922a848487052511d0307cd69ec0bd611b0f3a37bf71d86a1f980a7e56',
   '0018-series.ts': '4358d5c9b1eafbaab7d990fcfce8986ff255914be3fb7cf0fafad72580d5cef9',
   '0019-placed-files.ts': '8d747a338baa31f26c911b7a5948a319a81606b635638fc7504ea77989a4fc07',
+  '0020-expiries.ts': '82111c4e659de2c4d536b9431037a000cfcfa7d5d0737e3e864d4c6547464160',
 };
 
 const files = repositoryFiles();

@@ -299,6 +299,7 @@ export class HeadlessPeer {
       case 'debt':
       case 'read-by-mail':
       case 'erased':
+      case 'expired':
       case 'restored':
       case 'reminder':
       case 'stored-by':

@@ -27,6 +27,7 @@ export type ShownEvent = Exclude<
       | 'debt'
       | 'read-by-mail'
       | 'erased'
+      | 'expired'
       | 'restored'
       | 'reminder'
       | 'reopen-due'

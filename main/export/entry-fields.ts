@@ -200,6 +200,8 @@ export function payloadFields(payload: Payload): {
       return { mailbox: 'file-servers', servers: payload.servers };
     case 'reach':
       return { reach: payload.isAnywhere ? 'anywhere' : 'local' };
+    case 'lifetime':
+      return { disappear: payload.seconds };
     case 'blob-pointer':
       return { mailbox: 'blob' };
     case 'mailbox-key':

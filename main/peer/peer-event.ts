@@ -29,7 +29,9 @@ export type PeerEvent =
   | { readonly kind: 'final'; readonly entries: readonly Entry[] }
   /** A message that was in memory is erased. `payload` replaces what was reported of it. */
   | { readonly kind: 'erased'; readonly id: MessageId; readonly payload: Payload }
-  /** Final entries have their content again, because their deletion was void. */
+  /** The expiry of some records has come, and the peer is erasing them. */
+  | { readonly kind: 'expired' }
+  /** Final entries have their content again, because their deletion was void or their expiry has not come. */
   | { readonly kind: 'restored' }
   | { readonly kind: 'status'; readonly status: PeerStatus }
   /** The mail delivery state of the user's last 200 records. Supersedes the previous event. */

@@ -41,6 +41,9 @@ const LAG_THRESHOLD = 5_000;
 /** The in-memory view starts this many entries before the commit index. */
 const IN_MEMORY_ENTRIES = 500;
 
+/** More messages than this expire faster by a rebuild, in which the log gives their tombstones, than one by one. */
+const EXPIRED_IN_PLACE_MAX = 2_000;
+
 /** Rows added to the search index before yielding to the event loop. */
 const INDEX_BATCH = 500;
 
@@ -116,8 +119,10 @@ export class Projector {
     this.#runOrRebuild(() => {
       const view = ViewDatabase.open(source.folder, source.origin, source.wasTruncated);
       const lacksFilled = rangesWithout(view.holes, source.holes ?? []).length > 0;
-      if (lacksFilled) view.abandon();
-      this.#begin(lacksFilled ? this.#emptiedView() : view);
+      const startsOver = lacksFilled || hasManyExpired(view);
+      if (startsOver) view.abandon();
+      else view.expire(wallNow());
+      this.#begin(startsOver ? this.#emptiedView() : view);
     });
   }
 
@@ -131,9 +136,24 @@ export class Projector {
   /** Applies signed deletions that are not final yet. */
   erase(deletions: readonly Deletion[]): void {
     this.#deletions.add(deletions);
+    this.#eraseInViews((view) => view.erase(deletions));
+  }
+
+  /** Erases the messages that are due. */
+  expire(): void {
+    const now = wallNow();
+    this.#runOrRebuild(() => {
+      const views = [this.#onDisk, this.#inMemory].filter((view) => view !== null);
+      if (this.#mustReread || views.every((view) => view.countExpired(now, 1) === 0)) return;
+      if (views.some(hasManyExpired)) this.reread();
+      else this.#eraseInViews((view) => view.expire(now));
+    });
+  }
+
+  #eraseInViews(erase: (view: ViewDatabase) => readonly RowIndex[]): void {
     this.#runOrRebuild(() => {
       for (const view of [this.#onDisk, this.#inMemory]) {
-        const changed = view?.erase(deletions) ?? [];
+        const changed = view === null ? [] : erase(view);
         if (view !== null && view === this.#shown && changed.length > 0) this.#emit(view, changed);
       }
       this.#advance();
@@ -170,8 +190,11 @@ export class Projector {
         return;
       }
       const deletions = this.#deletions.targeting(entries, rulings);
-      const changed =
-        deletions.length === 0 ? modified : [...new Set([...modified, ...view.erase(deletions)])];
+      const erased = [
+        ...(deletions.length === 0 ? [] : view.erase(deletions)),
+        ...view.expire(timing.at),
+      ];
+      const changed = erased.length === 0 ? modified : [...new Set([...modified, ...erased])];
       if (view === this.#onDisk) this.#deletions.forgetFinal(entries, rulings);
       // No list notifications for entries that were final before this start.
       const since = Math.max(before, this.#commitIndexAtStart);
@@ -186,6 +209,7 @@ export class Projector {
 
   answer(query: ViewQuery): ViewAnswers[ViewQuery['kind']] {
     let answer = EMPTY_ANSWERS[query.kind];
+    this.expire();
     this.#runOrRebuild(() => {
       const view = this.#inMemory ?? this.#onDisk;
       if (view === null) return;
@@ -437,6 +461,10 @@ export class Projector {
     this.#shown = null;
     this.#pause.clear();
   }
+}
+
+function hasManyExpired(view: ViewDatabase): boolean {
+  return view.countExpired(wallNow(), EXPIRED_IN_PLACE_MAX + 1) > EXPIRED_IN_PLACE_MAX;
 }
 
 /** The answers of an empty or closed view. */

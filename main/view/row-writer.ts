@@ -10,6 +10,7 @@ import { memberLeftIn, type RowIndex, type Row } from '../../shared/view/row.ts'
 import { type Clocks, correctedTimeOf } from '../../shared/view/written-at.ts';
 import type { RowTimes, TimesLookup } from './carried-times.ts';
 import type { ChangesTable } from './changes-table.ts';
+import type { ExpiriesTable } from './expiries-table.ts';
 import type { HiddenTable } from './hidden-table.ts';
 import type { ListsTable } from './lists-table.ts';
 import type { MentionsTable } from './mentions-table.ts';
@@ -19,6 +20,7 @@ import {
   COLUMNS,
   ERASED_ROW,
   idBytes,
+  idOf,
   IN_THREAD,
   keyBytes,
   columnsOf,
@@ -43,6 +45,7 @@ export interface CommitTiming {
 
 export interface Tables {
   readonly changes: ChangesTable;
+  readonly expiries: ExpiriesTable;
   readonly hidden: HiddenTable;
   readonly lists: ListsTable;
   readonly proofs: ProofsTable;
@@ -101,9 +104,38 @@ export class RowWriter {
     );
   }
 
+  /** Erases the messages that are due, deleted ones included, and takes their rows out of every list. Returns the indexes of the modified rows. */
+  expire(now: number): readonly RowIndex[] {
+    return this.#tables.expiries.takeDue(now).flatMap((rowIndex) => {
+      const [, , id, , author] = this.#sql.at.get(rowIndex) as StoredRow;
+      return this.#rowsChangedBy({ kind: 'deletion', message: idOf(id) }, () => {
+        const mayBeRoot = !this.#tables.threads.isThreadOnly(rowIndex);
+        this.#erase(id, author);
+        this.#markExpired(rowIndex, mayBeRoot);
+        return rowIndex;
+      });
+    });
+  }
+
+  #markExpired(rowIndex: RowIndex, mayBeRoot: boolean): void {
+    this.#sql.markExpired.run(
+      JSON.stringify({ by: null, isExpired: true, mayBeRoot: mayBeRoot || null }),
+      rowIndex,
+    );
+    this.#placeIfExpired(rowIndex);
+  }
+
+  /** An expired message keeps its place only while answers stay in its thread, which nothing else would lead to. */
+  #placeIfExpired(rowIndex: RowIndex): void {
+    const { threads, topics } = this.#tables;
+    const isNeeded = threads.isExpiredRootNeeded(rowIndex);
+    if (isNeeded === true) topics.applyLastMove(rowIndex);
+    else if (isNeeded === false) topics.moveIntoThread(rowIndex);
+  }
+
   /** The row that `apply` modifies. Deleting or hiding an answer also changes what its root shows of the thread. */
   #rowsChangedBy(
-    { kind, message }: MessageChange,
+    { kind, message }: Pick<MessageChange, 'kind' | 'message'>,
     apply: () => RowIndex | null,
   ): readonly RowIndex[] {
     const changesCount = kind === 'deletion' || kind === 'hiding';
@@ -111,6 +143,7 @@ export class RowWriter {
     this.#rethreaded = NO_ROWS;
     const rowIndex = apply();
     if (rowIndex === null) return NO_ROWS;
+    if (root !== null) this.#placeIfExpired(root);
     return [rowIndex, ...(root === null ? [] : [root]), ...this.#rethreaded];
   }
 
@@ -146,9 +179,19 @@ export class RowWriter {
     if (staysInThread) topics.addInThread(row, root);
     else if (row.topic !== undefined && namedBy !== null) topics.add(row, row.topic, namedBy);
     if (row.kind === 'text' && row.mentions) mentions.add(id, row.author, row.mentions);
+    if (row.kind === 'erased' && row.isExpired) this.#addExpired(id, rowIndex, !staysInThread);
+    else if (row.expiresAt !== undefined) this.#tables.expiries.add(rowIndex, row.expiresAt);
+    if (root !== null && staysInThread) this.#placeIfExpired(root);
     if (root !== null) return [root];
     const leaver = memberLeftIn(row);
     return leaver === null ? NO_ROWS : this.#tables.lists.trackMemberLeft(leaver, row.seq);
+  }
+
+  /** Its changes may have come first. */
+  #addExpired(id: Uint8Array, rowIndex: RowIndex, mayBeRoot: boolean): void {
+    this.#tables.changes.removeAllOf(id);
+    this.#tables.lists.removeAllOf(id);
+    this.#markExpired(rowIndex, mayBeRoot);
   }
 
   #authorNumberOf(author: PersonKey): number {
@@ -286,6 +329,10 @@ function prepare(db: SqlDatabase) {
       )
       .pluck(),
     find: db.prepare(`SELECT ${COLUMNS} FROM rows WHERE id = ?`).raw(),
+    at: db.prepare(`SELECT ${COLUMNS} FROM rows WHERE place = ?`).raw(),
+    markExpired: db.prepare(
+      "UPDATE rows SET more = json_patch(coalesce(more, '{}'), ?) WHERE place = ?",
+    ),
     erase: db.prepare(
       'UPDATE rows SET kind = ?, body = NULL, is_forged = NULL, reply_to = NULL, thread = NULL WHERE place = ?',
     ),

@@ -85,6 +85,7 @@ const KINDS = [
   'reach',
   'call',
   'hole',
+  'lifetime',
 ] as const satisfies readonly Row['kind'][];
 
 export const TEXT_ROW = KINDS.indexOf('text');
@@ -149,6 +150,7 @@ export function columnsOf(row: Row, entry: Entry, writtenAt: number, arrivedAt: 
     ...(summary !== null && { protocolEventsBefore: toFormat(summary, SUMMARY_NAMES) }),
     ...(writtenAt !== entry.sentAt && { writtenAt }),
     ...(arrivedAt !== null && { arrivedAt }),
+    ...(isText && row.expiresAt !== undefined && { expiresAt: row.expiresAt }),
     ...(isText && row.program !== undefined && { isByProgram: true }),
     ...(!isText &&
       Object.fromEntries(Object.entries(row).filter(([name]) => !IN_COLUMNS.has(name)))),
@@ -168,9 +170,14 @@ function jsonOf(fields: object): string | null {
 function fieldsIn(more: string): object {
   const {
     isByProgram: _,
+    mayBeRoot: __,
     protocol,
     ...fields
-  } = JSON.parse(more) as { readonly isByProgram?: true; readonly protocol?: object };
+  } = JSON.parse(more) as {
+    readonly isByProgram?: true;
+    readonly mayBeRoot?: true;
+    readonly protocol?: object;
+  };
   const summary = protocol && { protocolEventsBefore: fromFormat(protocol, SUMMARY_NAMES) };
   return { ...fromFormat(fields, MORE_NAMES), ...summary };
 }

@@ -29,6 +29,9 @@ CREATE INDEX answers_by ON rows (thread, author_number) WHERE thread IS NOT NULL
 CREATE INDEX thread_only ON rows (place, thread, topic) WHERE ${STAYS_IN_THREAD};
 `;
 
+/** SQL for an expired message that stood in the conversation. */
+const IS_EXPIRED_ROOT = "more ->> 'mayBeRoot' IS NOT NULL";
+
 /** A chained reply that is further from its root belongs to its parent alone. This bounds the work of a deletion in the chain. */
 const CHAIN_MAX = 50;
 
@@ -84,6 +87,12 @@ export class ThreadsIndex {
     if (row.kind !== 'text') return true;
     const isBarred = row.writtenIn !== undefined && row.topic === undefined;
     return !isBarred && root !== null && this.#sql.canBeRoot.get(root) === 1;
+  }
+
+  /** Whether answers stay in the thread of an expired message. Null unless the row is such a message, and stood in the conversation. */
+  isExpiredRootNeeded(rowIndex: RowIndex): boolean | null {
+    const found = this.#sql.isNeeded.get(rowIndex) as 0 | 1 | undefined;
+    return found === undefined ? null : found === 1;
   }
 
   /** Whether a stored row has a thread-only type. */
@@ -180,7 +189,13 @@ function prepare(db: SqlDatabase) {
       .raw(),
     topic: value('SELECT topic FROM rows WHERE id = ?'),
     setRoot: db.prepare('UPDATE rows SET thread = ? WHERE place = ?'),
-    canBeRoot: value(`SELECT kind <= ${ERASED_ROW} AND NOT ${isThreadOnly} FROM rows WHERE id = ?`),
+    canBeRoot: value(
+      `SELECT kind <= ${ERASED_ROW} AND (NOT ${isThreadOnly} OR ${IS_EXPIRED_ROOT}) FROM rows WHERE id = ?`,
+    ),
+    isNeeded: value(
+      `SELECT EXISTS (SELECT 1 FROM rows AS answer INDEXED BY answers WHERE thread = rows.id AND ${STAYS_IN_THREAD})
+       FROM rows WHERE place = ? AND ${IS_EXPIRED_ROOT}`,
+    ),
     isThreadOnly: value(`SELECT ${isThreadOnly} FROM rows WHERE place = ?`),
     count: value('SELECT count(*) FROM rows WHERE thread = ?'),
     countBefore: value(

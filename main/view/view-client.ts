@@ -54,6 +54,7 @@ export class ViewClient {
     return {
       commitTo: (upTo) => this.#post({ kind: 'commit-to', view, upTo }),
       erase: (deletions) => this.#post({ kind: 'erase', view, deletions }),
+      expire: () => this.#post({ kind: 'expire', view }),
       reread: () => this.#post({ kind: 'reread', view }),
       query: (query) => this.#ask((token) => ({ kind: 'query', view, token, query })),
       close: () => {
@@ -125,6 +126,8 @@ export interface ViewHandle {
   readonly commitTo: (upTo: Seq) => void;
   /** Applies signed deletions before they are final, as the log store does. */
   readonly erase: (deletions: readonly Deletion[]) => void;
+  /** Erases the messages that are due. */
+  readonly expire: () => void;
   /** Empties the view, which then reads the log again. */
   readonly reread: () => void;
   readonly query: <Kind extends ViewQuery['kind']>(

@@ -42,6 +42,7 @@ import { wallNow } from '../util/clock.ts';
 import { ArchiveIndex, type ArchiveSlice, type SliceOutcome } from './archive-index.ts';
 import { type CarriedTimes, carriedTimesIn, type TimesLookup } from './carried-times.ts';
 import { ChangesTable } from './changes-table.ts';
+import { ExpiriesTable } from './expiries-table.ts';
 import { HiddenTable } from './hidden-table.ts';
 import { ListsTable, type Steps } from './lists-table.ts';
 import { MentionsTable } from './mentions-table.ts';
@@ -111,6 +112,7 @@ export class ViewDatabase {
     this.#signatures = new RecordVerifier(bytesOfHex(state.group));
     this.#tables = {
       changes: new ChangesTable(db),
+      expiries: new ExpiriesTable(db),
       hidden: new HiddenTable(db),
       lists: new ListsTable(db),
       proofs: new ProofsTable(db, this.#signatures),
@@ -222,7 +224,22 @@ export class ViewDatabase {
   /** Applies deletions that are not final yet. Returns the indexes of the modified rows. */
   erase(deletions: readonly Deletion[]): readonly RowIndex[] {
     this.#begin();
-    const rowIndexes = this.#writer.erase(deletions);
+    return this.#afterErasing(this.#writer.erase(deletions));
+  }
+
+  /** The number of messages that are due, up to `limit`. */
+  countExpired(now: number, limit: number): number {
+    return this.#tables.expiries.countDue(now, limit);
+  }
+
+  /** Erases the messages that are due. Returns the indexes of the modified rows. */
+  expire(now: number): readonly RowIndex[] {
+    if (this.countExpired(now, 1) === 0) return [];
+    this.#begin();
+    return this.#afterErasing(this.#writer.expire(now));
+  }
+
+  #afterErasing(rowIndexes: readonly RowIndex[]): readonly RowIndex[] {
     this.#tables.search.flush();
     this.#invalidateCaches(rowIndexes, this.rowCount);
     return [...new Set(rowIndexes)];

@@ -6,6 +6,7 @@ import type { RowIndex } from '../../shared/view/row.ts';
 import { ARCHIVES_LAYOUT } from './archive-index.ts';
 import { CARRIED_TIMES, carryTimes } from './carried-times.ts';
 import { CHANGES_LAYOUT } from './changes-table.ts';
+import { EXPIRIES_LAYOUT } from './expiries-table.ts';
 import { HIDDEN_LAYOUT } from './hidden-table.ts';
 import { LISTS_LAYOUT } from './lists-table.ts';
 import { MENTIONS_LAYOUT } from './mentions-table.ts';
@@ -18,7 +19,7 @@ import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
 export const VIEW_FILE = 'view.db';
 
 /** Version of the schema and of the fold. A view with another version is rebuilt, and keeps only its times (carried-times.ts). */
-const VERSION = 29;
+const VERSION = 30;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;
@@ -58,6 +59,7 @@ CREATE TABLE days (day INTEGER PRIMARY KEY, first INTEGER NOT NULL, last INTEGER
 CREATE TABLE state (only INTEGER PRIMARY KEY CHECK (only = 1), value TEXT NOT NULL) STRICT;
 ${ARCHIVES_LAYOUT}
 ${CHANGES_LAYOUT}
+${EXPIRIES_LAYOUT}
 ${HIDDEN_LAYOUT}
 ${LISTS_LAYOUT}
 ${MENTIONS_LAYOUT}

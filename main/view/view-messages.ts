@@ -73,7 +73,7 @@ export type ViewRequest = { readonly view: ViewNumber } & (
   | { readonly kind: 'commit-to'; readonly upTo: Seq }
   /** Signed deletions that are not final yet. */
   | { readonly kind: 'erase'; readonly deletions: readonly Deletion[] }
-  | { readonly kind: 'reread' }
+  | { readonly kind: 'expire' | 'reread' }
   /** The chunk of the log that the view server has requested. */
   | ({ readonly kind: 'chunk' } & LogChunk)
   | { readonly kind: 'query'; readonly token: number; readonly query: ViewQuery }

@@ -29,6 +29,9 @@ export function serveViews(
       case 'erase':
         projector?.erase(request.deletions);
         return;
+      case 'expire':
+        projector?.expire();
+        return;
       case 'reread':
         projector?.reread();
         return;

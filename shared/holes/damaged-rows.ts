@@ -5,6 +5,7 @@ import { decodeValue, hasTrait, LIST_PICK, STANDING_PICK } from '../record/recor
 import { declarationOf, type RecordType } from '../record/declaration.ts';
 import { decodeRecord, isControlRecord, isErased } from '../record/record.ts';
 import { isHole } from './holes.ts';
+import { isExpiredForm } from '../record/expiry.ts';
 
 /** `harmless` and `tombstone`: the record took no right away. */
 export type Remains = 'harmless' | 'tombstone' | 'unknown';
@@ -15,7 +16,8 @@ export function remainsOf(row: Message & Partial<Pick<Entry, 'kind'>>): Remains 
   if (kind !== 'message') return kind === 'voters' || body.length === 0 ? 'harmless' : 'unknown';
   // What an earlier hole may hide is stored already.
   if (isHole(row)) return 'harmless';
-  if (isErased(body)) return deletionIn(row) === null ? 'unknown' : 'tombstone';
+  if (isErased(body))
+    return deletionIn(row) === null && !isExpiredForm(body) ? 'unknown' : 'tombstone';
   const record = decodeRecord(body);
   if (record === null || declarationOf(record.type) === undefined) return 'unknown';
   if (decodeValue(record.type as RecordType<unknown>, record.content) === null) return 'unknown';

@@ -13,6 +13,14 @@ const UNITS = [
 /** The forms of a plural that a language has; `other` is for all numbers without a form of their own. */
 type Forms = Partial<Record<Intl.LDMLPluralRule, string>> & { readonly other: string };
 
+const TIME_UNITS = [
+  ['year', 365 * 86_400],
+  ['week', 7 * 86_400],
+  ['day', 86_400],
+  ['hour', 3_600],
+  ['minute', 60],
+] as const;
+
 /** The first Intl formatter costs 20 ms, so each is created lazily to keep it out of startup. */
 export function grammarOf(locale: string) {
   const rules = lazy(() => new Intl.PluralRules(locale));
@@ -36,6 +44,12 @@ export function grammarOf(locale: string) {
         maximumFractionDigits: bytes < 1e6 ? 0 : 1,
       });
       return format.format(bytes / factor);
+    },
+    /** 4 weeks, or 90 minutes: the largest unit that divides it. */
+    duration: (seconds: number): string => {
+      const [unit, size] = TIME_UNITS.find(([, one]) => seconds % one === 0) ?? ['second', 1];
+      const format = { style: 'unit', unit, unitDisplay: 'long' } as const;
+      return new Intl.NumberFormat(regionalLocale(locale), format).format(seconds / size);
     },
     /** 4 December 2026 at 18:30 */
     moment: (time: number): string =>

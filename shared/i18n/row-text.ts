@@ -116,6 +116,7 @@ export function rowAsText(
     case 'text':
       return messageSummaryOf(row);
     case 'erased':
+      if (row.isExpired) return t.rows.expired;
       return row.by === undefined ? t.rows.erased : t.rows.erasedBy(nameOf(row.by as PersonKey));
     case 'unknown':
       return t.rows.unknown;
@@ -143,6 +144,8 @@ export function rowAsText(
       return t.rows.hole;
     case 'forked':
       return t.rows.forked(nameOf(row.author));
+    case 'lifetime':
+      return t.rows.lifetime(nameOf(row.author), row.seconds);
     case 'reach':
       return t.reach.row[row.isAnywhere ? 'anywhere' : 'local'](nameOf(row.author));
     case 'mailbox':

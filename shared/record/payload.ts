@@ -15,10 +15,12 @@ import { decodeWhole } from '../protocol/wire/byte-reader.ts';
 import { decodeUtf8 } from '../protocol/wire/utf8.ts';
 import { declarationOf, type PayloadOf } from './declaration.ts';
 import { deletingAdminIn } from './erasure.ts';
+import { isExpiredForm } from './expiry.ts';
 import { hasTrait, TEXT, TOPIC_ASSIGNMENT } from './record-types.ts';
 import type * as types from './record-types.ts';
 import {
   decodeRecord,
+  expiryOf,
   isAmendment,
   isControlRecord,
   isErased,
@@ -44,12 +46,19 @@ export interface DecodedMessage {
   readonly after?: MessageId | null;
   /** Earlier records of its author are missing, so it is kept outside the log until they arrive. */
   readonly isDetached?: true;
+  /** When it disappears, milliseconds since 1970. */
+  readonly expiresAt?: number;
 }
 
 export type Payload =
   | PayloadOf<(typeof types)[keyof typeof types]>
-  /** A tombstone: the author or the admin `by` has deleted the message, and peers have erased its content. */
-  | { readonly kind: 'erased'; readonly by?: DeviceOrPersonKey; readonly isThreadOnly?: true }
+  /** A tombstone: the author or the admin `by` has deleted the message, or it has expired, and peers have erased its content. */
+  | {
+      readonly kind: 'erased';
+      readonly by?: DeviceOrPersonKey;
+      readonly isThreadOnly?: true;
+      readonly isExpired?: true;
+    }
   /** A message that this version cannot decode. */
   | { readonly kind: 'unknown' }
   /**
@@ -90,7 +99,9 @@ export function decodedMessageOf(
   const { after, author, id, sentAt } = message;
   const payload = verifiedPayloadOf(message, isTrusted);
   const person = personOf(author);
-  const decoded = { id, author: person, after, sentAt, payload, provisionalSeq };
+  const expiresAt = expiryOf(message.body);
+  const lasting = { id, author: person, after, sentAt, payload, provisionalSeq };
+  const decoded = expiresAt === null ? lasting : { ...lasting, expiresAt };
   return firstDeviceOf(person) === author ? decoded : { ...decoded, device: author };
 }
 
@@ -113,6 +124,7 @@ function decodePayload(bytes: Uint8Array): Payload {
       kind: 'erased',
       ...(by !== null && { by }),
       ...(isThreadOnly(bytes) && { isThreadOnly: true }),
+      ...(isExpiredForm(bytes) && { isExpired: true }),
     };
   }
   return decodeContent(record.type, record.content);

@@ -80,6 +80,7 @@ import {
   reply,
   words,
 } from './layouts/texts.ts';
+import { isLifetime } from './lifetime.ts';
 import { openListOf, type OptionPick } from './list.ts';
 import { isRelayUrl, RELAYS_MAX } from './mailbox.ts';
 import { EVENT_TIME_MAX } from './schedule.ts';
@@ -646,6 +647,12 @@ export const REACH = define(106, 'admin', {
   traits: ['welcome'],
   layout: struct({ isAnywhere: flag }),
   kind: 'reach',
+});
+/** Sets the lifetime of the messages that members write from now on, or with 0 lets them stay (expiry.ts). */
+export const LIFETIME = define(114, 'admin-or-direct', {
+  traits: ['catch-up', 'welcome'],
+  layout: struct({ seconds: where(u32, isLifetime) }),
+  kind: 'lifetime',
 });
 /** An invite that admits nobody by itself, a request with it, and the answer to that (roster/approvals.ts). */
 export const APPROVAL_INVITE = define(107, 'custom', {

@@ -2,10 +2,10 @@
  * A record is the body of a message: typed, signed and encoded once, by its author. The same bytes are ordered, sent,
  * stored and hashed, and are opaque to the replication protocol.
  *
- *     type 1 · depth 1 · leaf index 2 · signature 64 · Merkle path depth × 16 · salt 16 · content
+ *     type 1 · depth 1 · leaf index 2 · signature 64 · [expiry 6] · Merkle path depth × 16 · salt 16 · content
  *
  * Its id is derived from its content, and its signature proves its author (merkle-proof.ts). A type never changes its
- * meaning: a new rule needs a new type.
+ * meaning: a new rule needs a new type. The highest bit of the depth announces an expiry (expiry.ts), which no control record has.
  *
  * In an erased record (erasure.ts) the digest of salt and content replaces them, and the highest bit of the type is
  * set. The salt prevents guessing a short text from that digest.
@@ -37,6 +37,11 @@ import {
 /** This bit is set in the type of an erased record. */
 export const ERASED = 0x80;
 
+/** This bit is set in the depth of a record that expires. */
+const EXPIRES = 0x80;
+/** Milliseconds since 1970. */
+export const EXPIRY_BYTES = 6;
+
 /** Random salt before the content. */
 export const SALT_BYTES = 16;
 export { SIGNATURE_BYTES };
@@ -50,25 +55,24 @@ export const MERKLE_DEPTH_MAX = 5;
 /** Length of the header before the Merkle path. */
 export const HEADER_BYTES = 4 + SIGNATURE_BYTES;
 /** What a record adds to its content at most. */
-export const RECORD_OVERHEAD_MAX = HEADER_BYTES + MERKLE_DEPTH_MAX * NODE_BYTES + SALT_BYTES;
+export const RECORD_OVERHEAD_MAX =
+  HEADER_BYTES + EXPIRY_BYTES + MERKLE_DEPTH_MAX * NODE_BYTES + SALT_BYTES;
 
 const NOTHING = new Uint8Array(0);
 
 /** Reused buffer for hashing: allocating one per record costs more than the hash. */
 const writer = new ByteWriter();
-/** Reused buffers for {@link chainedPart}, one per path length. */
-const chainedByDepth = Array.from(
-  { length: MERKLE_DEPTH_MAX + 1 },
-  (_, depth) => new Uint8Array(HEADER_BYTES + depth * NODE_BYTES + HASH_BYTES),
-);
+/** Reused buffers for {@link chainedPart}, by the offset of the digest. */
+const chainedBuffers: Uint8Array[] = [];
 
 /** Returns uninitialised memory. For many records, slices of a larger block cost a tenth of separate allocations. */
 export type Allocate = (length: number) => Uint8Array;
 
 const newBytes: Allocate = (length) => new Uint8Array(length);
 
-/** The input of a record's digest: group 16 · author 32 · after 16 · time 8 · type 1 · content digest 32. */
-const digestInput = new Uint8Array(73 + HASH_BYTES);
+/** The input of a record's digest: group 16 · author 32 · after 16 · time 8 · type 1 · content digest 32 · [expiry 6]. */
+const expiringDigestInput = new Uint8Array(73 + HASH_BYTES + EXPIRY_BYTES);
+const digestInput = expiringDigestInput.subarray(0, -EXPIRY_BYTES);
 const digestInputView = new DataView(digestInput.buffer);
 /** The last field of `digestInput`, so that the content digest is written in place. */
 const contentHash = digestInput.subarray(73);
@@ -80,6 +84,8 @@ export interface UnsignedRecord {
   readonly type: number;
   readonly salt: Uint8Array;
   readonly content: Uint8Array;
+  /** Null or missing for a record that stays. */
+  readonly expiresAt?: number | null | undefined;
 }
 
 /** The context that a record's digest binds it to. */
@@ -111,18 +117,20 @@ export interface DecodedRecord extends UnsignedRecord {
 }
 
 export function encodeRecord(
-  { type, salt, content }: UnsignedRecord,
+  { type, salt, content, expiresAt = null }: UnsignedRecord,
   { path, leafIndex, signature }: MerkleProof,
   allocate: Allocate = newBytes,
 ): Uint8Array {
-  const saltAt = HEADER_BYTES + path.length;
+  const pathAt = HEADER_BYTES + (expiresAt === null ? 0 : EXPIRY_BYTES);
+  const saltAt = pathAt + path.length;
   const bytes = allocate(saltAt + SALT_BYTES + content.length);
   bytes[0] = type;
-  bytes[1] = path.length / NODE_BYTES;
+  bytes[1] = (path.length / NODE_BYTES) | (expiresAt === null ? 0 : EXPIRES);
   bytes[2] = leafIndex >>> 8;
   bytes[3] = leafIndex;
   bytes.set(signature, 4);
-  bytes.set(path, HEADER_BYTES);
+  if (expiresAt !== null) writeExpiry(expiresAt, bytes, HEADER_BYTES);
+  bytes.set(path, pathAt);
   bytes.set(salt, saltAt);
   bytes.set(content, saltAt + SALT_BYTES);
   return bytes;
@@ -133,13 +141,15 @@ export function decodeRecord(bytes: Uint8Array): DecodedRecord | null {
   const at = saltAt(bytes);
   if (at === null) return null;
   const erased = isErased(bytes);
+  const expiresAt = expiryOf(bytes);
   return {
+    ...(expiresAt !== null && { expiresAt }),
     type: (bytes[0] as number) & ~ERASED,
     salt: erased ? NOTHING : bytes.subarray(at, at + SALT_BYTES),
     content: erased ? NOTHING : bytes.subarray(at + SALT_BYTES),
     proof: {
       leafIndex: ((bytes[2] as number) << 8) | (bytes[3] as number),
-      path: bytes.subarray(HEADER_BYTES, at),
+      path: bytes.subarray(at - depthOf(bytes) * NODE_BYTES, at),
       signature: bytes.subarray(4, HEADER_BYTES),
     },
   };
@@ -147,10 +157,37 @@ export function decodeRecord(bytes: Uint8Array): DecodedRecord | null {
 
 /** The offset of the salt, or of the digest in an erased record; null if malformed. */
 function saltAt(bytes: Uint8Array): number | null {
-  const depth = bytes[1] ?? 0;
-  const at = HEADER_BYTES + depth * NODE_BYTES;
+  const depth = depthOf(bytes);
+  const expires = hasExpiry(bytes);
+  const at = HEADER_BYTES + (expires ? EXPIRY_BYTES : 0) + depth * NODE_BYTES;
   if (depth > MERKLE_DEPTH_MAX || (bytes[0] ?? 0) >= (ERASED | DELETION)) return null;
+  if (expires && isControlRecord(bytes)) return null;
   return bytes.length - at >= (isErased(bytes) ? HASH_BYTES : SALT_BYTES) ? at : null;
+}
+
+/** The number of hashes in a record's Merkle path. */
+export function depthOf(bytes: Uint8Array): number {
+  return (bytes[1] ?? 0) & ~EXPIRES;
+}
+
+function hasExpiry(bytes: Uint8Array): boolean {
+  return (bytes[1] ?? 0) >= EXPIRES;
+}
+
+/** When a record expires, milliseconds since 1970, also if it is erased. Null if it stays, or is malformed. */
+export function expiryOf(bytes: Uint8Array): number | null {
+  if (!hasExpiry(bytes) || saltAt(bytes) === null) return null;
+  let time = 0;
+  for (let at = HEADER_BYTES; at < HEADER_BYTES + EXPIRY_BYTES; at++)
+    time = time * 256 + (bytes[at] as number);
+  return time;
+}
+
+/** The most significant byte comes first, so that the bytes sort like the times. */
+export function writeExpiry(time: number, into: Uint8Array, at: number): void {
+  let rest = Math.min(time, 256 ** EXPIRY_BYTES - 1);
+  for (let i = EXPIRY_BYTES - 1; i >= 0; i--, rest = Math.floor(rest / 256))
+    into[at + i] = rest % 256;
 }
 
 /** The type byte, with the {@link ERASED} bit if it is set. Undefined if there is no record. */
@@ -216,7 +253,7 @@ export function needsAdmin(bytes: Uint8Array): boolean {
   return permissionOf(bytes[0]) === 'admin' || isServerChoice(bytes);
 }
 
-/** True for a choice of relays or file servers. In a direct chat, which has no admin, both persons may write one. */
+/** True for a choice of relays, of file servers or of the messages' lifetime. In a direct chat, which has no admin, both persons may write one. */
 export function isServerChoice(bytes: Uint8Array): boolean {
   return permissionOf(bytes[0]) === 'admin-or-direct';
 }
@@ -231,7 +268,7 @@ export function isAmendment(bytes: Uint8Array): boolean {
 export function chainedPart(sha256: Sha256, bytes: Uint8Array): Uint8Array {
   const at = saltAt(bytes);
   if (at === null) return bytes;
-  const chained = chainedByDepth[bytes[1] as number] as Uint8Array;
+  const chained = (chainedBuffers[at] ??= new Uint8Array(at + HASH_BYTES));
   chained.set(bytes.subarray(0, at));
   chained[0] = (bytes[0] as number) | ERASED;
   chained.set(contentDigest(sha256, bytes, at), at);
@@ -276,7 +313,8 @@ export function digestOf(
   const at = saltAt(bytes);
   if (at === null) return null;
   const type = (bytes[0] as number) & ~ERASED;
-  return sha256(digestInputOf(context, type, contentDigest(sha256, bytes, at)), lastDigest);
+  const content = contentDigest(sha256, bytes, at);
+  return sha256(digestInputOf(context, type, content, expiryOf(bytes)), lastDigest);
 }
 
 /** Like {@link digestOf}, for an unsigned record. The result is newly allocated. */
@@ -288,11 +326,17 @@ export function digestOfUnsigned(
   writer.reset();
   writer.bytes(unsigned.salt);
   writer.bytes(unsigned.content);
-  return sha256(digestInputOf(context, unsigned.type, sha256(writer.peek(), contentHash)));
+  const content = sha256(writer.peek(), contentHash);
+  return sha256(digestInputOf(context, unsigned.type, content, unsigned.expiresAt ?? null));
 }
 
 /** Lays out the bytes that a record's digest covers; `content` is the digest of salt and content. */
-function digestInputOf(context: DigestScope, type: number, content: Uint8Array): Uint8Array {
+function digestInputOf(
+  context: DigestScope,
+  type: number,
+  content: Uint8Array,
+  expiresAt: number | null,
+): Uint8Array {
   const { origin, author, after, sentAt } = context;
   digestInput.set(origin);
   assert(writeKey(author, digestInput, 16), 'the author is a valid public key');
@@ -302,7 +346,9 @@ function digestInputOf(context: DigestScope, type: number, content: Uint8Array):
   digestInputView.setUint32(68, sentAt >>> 0);
   digestInput[72] = type;
   if (content !== contentHash) contentHash.set(content);
-  return digestInput;
+  if (expiresAt === null) return digestInput;
+  writeExpiry(expiresAt, expiringDigestInput, digestInput.length);
+  return expiringDigestInput;
 }
 
 /** A buffer that {@link recordId} reuses. */

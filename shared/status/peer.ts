@@ -103,6 +103,8 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly awaitsChatTerms?: true;
   /** Why the user can write nothing here: see `GroupCard.closing` and `GroupCard.replacement`. */
   readonly closed?: ClosingReason | 'replaced';
+  /** New messages disappear after this many seconds. Absent while they stay. */
+  readonly lifetime?: number;
   /** An admin has forbidden learners. */
   readonly browsersForbidden?: true;
   /** The peers whom this user's invites have turned away since this peer's start; absent if there is none. */

@@ -77,6 +77,7 @@ export function foldPending(messages: readonly PendingMessage[]): FoldedPending 
       case 'text':
       case 'erased':
       case 'unknown':
+        if (payload.kind === 'erased' && payload.isExpired) break;
         rowSources.push([message, payload]);
         if (joinedSinceLastRow.length > 0) pendingJoins.set(message.id, joinedSinceLastRow);
         joinedSinceLastRow = [];

@@ -21,7 +21,7 @@ import {
   type PayloadOfKind,
   verifiedPayloadOf,
 } from '../record/payload.ts';
-import { isThreadOnly, needsAdmin } from '../record/record.ts';
+import { expiryOf, isThreadOnly, needsAdmin } from '../record/record.ts';
 import { type TopicAssignments, topicOf } from '../record/topic.ts';
 import { type Rulings, isRetiredAt, personAt, writerRightsAt } from '../record/roster/rulings.ts';
 import { isHole } from '../holes/holes.ts';
@@ -45,6 +45,8 @@ export interface FoldState {
   readonly groupName: string;
   /** Absent until an admin has said where the group works. */
   readonly isAnywhere?: boolean;
+  /** Of new messages, seconds. Absent until somebody has set one. */
+  readonly lifetime?: number;
   /** The holes that were folded. Once one is filled, the view is rebuilt. */
   readonly holes?: readonly SeqRange[];
   /** The last call that has a row. */
@@ -233,6 +235,10 @@ function foldMessage(
       return foldMailbox(state, entry, payload);
     case 'reach':
       return foldReach(state, entry, payload);
+    case 'lifetime':
+      if (payload.seconds === (state.lifetime ?? 0)) return null;
+      state.lifetime = payload.seconds;
+      return addRow(state, entry, payload);
     case 'group-info':
       return foldInfo(state, entry, payload, members);
     case 'member-name':
@@ -438,6 +444,7 @@ function addRow(
   // The view corrects the time when it stores the row (written-at.ts).
   const { author, id, sentAt: writtenAt, seq } = entry;
   // The conversation may not show an answer in a thread, so the events wait for the next row.
+  const expiresAt = entry.kind === 'message' ? expiryOf(entry.body) : null;
   const takesEvents = entry.kind !== 'message' || !isThreadOnly(entry.body);
   const protocolEventsBefore = takesEvents ? state.protocolEventsAfter : null;
   if (takesEvents) state.protocolEventsAfter = null;
@@ -449,6 +456,7 @@ function addRow(
     author,
     writtenAt,
     protocolEventsBefore,
+    ...(expiresAt !== null && { expiresAt }),
     ...content,
   };
   return { kind: 'added', row };

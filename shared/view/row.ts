@@ -71,6 +71,8 @@ interface RowBase extends ThreadPlace {
   readonly writtenAt: number;
   /** When the message reached this computer, if that was long after it was written. */
   readonly arrivedAt?: number;
+  /** When the message disappears, milliseconds since 1970. Afterwards no list has its row, unless answers stay in its thread. */
+  readonly expiresAt?: number;
   /** Protocol events since the previous row; null if there were none. */
   readonly protocolEventsBefore: ProtocolSummary | null;
   /** Missing if the row has no topic. An answer that stays in its thread has that of its root. */
@@ -89,7 +91,7 @@ export type Row = RowBase & RowContent;
 /** The content of a row: a message, or a change in the group. */
 export type RowContent =
   | MessageRowContent
-  | PayloadOfKind<'call' | 'departure' | 'group-info' | 'group-name' | 'seat-notice'>
+  | PayloadOfKind<'call' | 'departure' | 'group-info' | 'group-name' | 'lifetime' | 'seat-notice'>
   /** The author made this person an admin. */
   | { readonly kind: 'appointment'; readonly who: PersonKey }
   /** With `replacedBy`, the author has confirmed that the removed member has joined again as that person; with `isInherited`, that person has their seats. */

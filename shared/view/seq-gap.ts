@@ -55,6 +55,7 @@ const CAUSES: Readonly<Record<Payload['kind'], SeqGapCause>> = {
   departure: 'member',
   'member-name': 'member',
   'group-name': 'other',
+  lifetime: 'other',
   'group-info': 'other',
   description: 'other',
   'member-picture': 'member',

@@ -40,12 +40,18 @@ interface Occurrence extends Schedule {
 }
 
 /** `zoneMs` is the reader's offset from UTC. Without it, an all-day event is over once it is over in every zone. */
-export function isOver(
-  { end, isAllDay, start }: Schedule,
-  now: number,
-  zoneMs = LAST_ZONE_MS,
-): boolean {
-  return now >= (isAllDay ? (end ?? start) + DAY_MS - zoneMs : (end ?? start + OPEN_END_MS));
+export function isOver(schedule: Schedule, now: number, zoneMs = LAST_ZONE_MS): boolean {
+  return now >= overAt(schedule, zoneMs);
+}
+
+function overAt({ end, isAllDay, start }: Schedule, zoneMs: number): number {
+  return isAllDay ? (end ?? start) + DAY_MS - zoneMs : (end ?? start + OPEN_END_MS);
+}
+
+/** When a new event is over in every zone, and a series its last occurrence. Infinity for a series without an end. */
+export function endOf(schedule: Schedule): number {
+  const last = isSeries(schedule) ? finalOccurrenceOf(schedule) : schedule;
+  return last === null ? Infinity : overAt(last, LAST_ZONE_MS);
 }
 
 /** The occurrence with this number, as it now stands. Null if the series lacks it, or has ended without it. */

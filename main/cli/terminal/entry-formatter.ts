@@ -1,4 +1,5 @@
 /** Formats log entries and pending messages as terminal lines. Members' text is untrusted and passes through `printable`. */
+import { grammarOf } from '../../../shared/i18n/grammar.ts';
 import { describeSchedule } from '../../../shared/i18n/event-text.ts';
 import { assertNever } from '../../../shared/util/assert.ts';
 import { english } from '../../../shared/i18n/en.ts';
@@ -206,7 +207,12 @@ export class EntryFormatter {
         if (payload.verb === 'announce')
           return ` reserved the topic ${this.#topicName(payload.topic)} for announcements`;
         return ` ${payload.verb === 'close' ? 'closed' : 'reopened'} the topic ${this.#topicName(payload.topic)}`;
+      case 'lifetime':
+        return payload.seconds === 0
+          ? ' lets new messages stay'
+          : ` lets new messages disappear after ${grammarOf('en-GB').duration(payload.seconds)}`;
       case 'erased':
+        if (payload.isExpired) return ': (disappeared)';
         return payload.by ? `: (deleted by ${this.#names.ofKey(payload.by)})` : ': (deleted)';
       case 'group-name':
         return ` named the group ${printable(payload.name)}`;

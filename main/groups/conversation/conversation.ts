@@ -218,6 +218,11 @@ export class Conversation {
     return changed;
   }
 
+  /** Takes the final messages that are due out of the rows. */
+  expire(): void {
+    this.#viewHandle.expire();
+  }
+
   /** Builds the rows anew, after the content of final entries has changed. */
   reread(): void {
     this.#viewHandle.reread();

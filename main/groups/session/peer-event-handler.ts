@@ -131,6 +131,8 @@ export class PeerEventHandler implements GroupOpenerListener {
         return this.#onFinal(event.entries);
       case 'erased':
         return this.#onErased(event);
+      case 'expired':
+        return this.#context.conversation?.expire();
       case 'restored':
         return this.#context.conversation?.reread();
       case 'durable':

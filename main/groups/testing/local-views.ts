@@ -24,6 +24,7 @@ export const localViews: Pick<ViewClient, 'open'> = {
     return {
       commitTo: (upTo) => later(() => follower.commitTo(upTo)),
       erase: (deletions) => follower.erase(deletions),
+      expire: () => follower.expire(),
       reread: () => later(() => follower.reread()),
       query: (question) => Promise.resolve(follower.answer(question) as never),
       close: () => {

@@ -63,6 +63,7 @@ import { ClockMonitor } from '../services/clock-monitor.ts';
 import { Debts } from '../services/debts.ts';
 import { DepartureProof } from '../services/departure-proof.ts';
 import { Diagnostics } from '../services/diagnostics.ts';
+import { Expiries } from '../services/expiries.ts';
 import { FeatureAnnouncer } from '../services/feature-announcer.ts';
 import { ForkAnnouncements } from '../services/fork-announcements.ts';
 import { Handoffs } from '../services/handoffs.ts';
@@ -153,6 +154,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
           ? MEMBERS_UNCONFIRMED.error
           : null,
       scheduleFlush: () => runner.schedule(),
+      expiryFor: (record) => expiries.expiryFor(record),
       personOf: (device) => group.personOf(device),
       submit: (submission) => {
         applier.applySubmitted(submission);
@@ -284,6 +286,12 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     isMailed: (record, holders) => mailbox.hasLeft(record, holders),
   });
   const debts = new Debts({ ...groupParts, handoffs });
+  const voidErasures: VoidErasures = new VoidErasures({
+    ...groupParts,
+    files,
+    onRestored: () => guard(() => expiries.resume()),
+  });
+  const expiries: Expiries = new Expiries({ ...groupParts, files, voidErasures });
   const services: ServiceParts = {
     ...groupParts,
     accessEnforcer,
@@ -304,7 +312,8 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     holeFiller,
     logEvidence,
     memberConfirmation,
-    voidErasures: new VoidErasures({ ...groupParts, files }),
+    voidErasures,
+    expiries,
     storageReceipts: new StorageReceipts({ ...groupParts, debts, handoffs }),
   };
 
@@ -365,6 +374,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const succession = new Succession({ ...services, mailbox, stance });
   status.register(debts);
+  status.register(expiries);
   status.register(services.healing);
   status.register(missingRecords);
   status.register(memberConfirmation);

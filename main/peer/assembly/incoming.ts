@@ -130,7 +130,7 @@ function onProtocolFrame(
   const signed = isKnownNeverToHaveVoted
     ? group.knownGroup?.verifier.withoutForgeries(frame, key)
     : frame;
-  const verified = signed && withoutWithheld(signed, group.isWithheld);
+  const verified = signed && withoutWithheld(signed, (message) => group.isWithheld(message, key));
   if (!verified) return;
   const pending = (id: MessageId): Message | undefined => runner.pendingMessage(id);
   if (group.knownGroup?.verifier.areIntact(verified, pending) === false) {

@@ -121,6 +121,7 @@ interface PublicParts extends Pick<
 > {
   readonly approvals: Only<'approvals', 'answerApplicants' | 'outcomeFor'>;
   readonly confirmation: Only<'confirmation', 'acceptMembers' | 'confirmMembers'>;
+  readonly expiries: Only<'expiries', 'setLifetime'>;
   readonly greetings: Only<'greetings', 'whenStored'>;
   readonly history: Only<
     'history',
@@ -191,6 +192,7 @@ function publicApiOf(parts: AssembledPeer) {
   const publicParts: PublicParts = {
     messages: parts.messages,
     approvals: parts.approvals,
+    expiries: parts.expiries,
     greetings: parts.greetings,
     lists: parts.lists,
     topics: parts.topics,

@@ -46,6 +46,7 @@ export class RecordApplier {
       deps.deviceDeletions,
       deps.adminDeletions,
       deps.voidErasures,
+      deps.expiries,
       deps.notes,
       deps.approvals,
       deps.healing,
@@ -66,6 +67,7 @@ export class RecordApplier {
       deps.succession,
       deps.forkAnnouncements,
       deps.voidErasures,
+      deps.expiries,
       deps.debts,
       deps.departureProof,
       deps.storageReceipts,
@@ -181,6 +183,7 @@ export class RecordApplier {
     await this.#deps.deviceDeletions.repair();
     await this.#deps.adminDeletions.repair();
     this.#deps.voidErasures.resume(commitIndex);
+    this.#deps.guard(() => this.#deps.expiries.resume());
     return first;
   }
 

@@ -190,6 +190,7 @@ export class Shutdown {
     const { detachedMessages, group, mailbox, writer } = this.#deps;
     runner.stop();
     this.#deps.reach.close();
+    this.#deps.expiries.close();
     // A broken part must not keep the store open: the folder could then be neither reopened nor exported.
     for (const part of [mailbox, files, network, detachedMessages, group, writer])
       await part.close().catch(reportBug);

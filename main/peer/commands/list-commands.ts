@@ -35,6 +35,7 @@ import { isCurrentList } from '../../../shared/view/events.ts';
 import { isSeries } from '../../../shared/view/recurrence.ts';
 import {
   endedAt,
+  endOf,
   finalOccurrenceOf,
   listAt,
   occurrenceOf,
@@ -61,7 +62,7 @@ export type { ListResult };
 
 export interface ListCommandsDeps extends Pick<
   ServiceParts,
-  'group' | 'history' | 'outbox' | 'status'
+  'expiries' | 'group' | 'history' | 'outbox' | 'status'
 > {
   readonly cascadingDeletion: Pick<CascadingDeletion, 'hasDeleted'>;
   readonly listIndex: ListIndex;
@@ -82,6 +83,10 @@ const NO_EVENT = badCommand('wrong-kind', 'that message is no event');
 const NO_SERIES = badCommand('wrong-kind', 'that message is no series');
 export const NO_OCCURRENCE = badCommand('invalid-argument', 'that event has no such date');
 const CANCELLED = badCommand('list-closed', 'that event is cancelled');
+const OUTLASTS_EXPIRY = badCommand(
+  'invalid-argument',
+  'that event disappears before then, so it takes a new event',
+);
 export const CLOSED_REJECTION = badCommand('list-closed', 'that list is closed');
 
 export class ListCommands {
@@ -205,6 +210,7 @@ export class ListCommands {
     const { cascadingDeletion, group, listIndex, outbox, status } = this.#deps;
     const barred = await this.#deps.topics.errorInTopicOf(message, 'rewording');
     if (barred !== null) return barred;
+    const expiresAt = await this.#deps.expiries.expiryOfMessage(message);
     const result = await listIndex.resultSoFar(message);
     const event = result?.list.event;
     if (result === null || event === undefined || cascadingDeletion.hasDeleted(message))
@@ -217,6 +223,8 @@ export class ListCommands {
     if (event.isCancelled || (list.event.isCancelled && wish !== 'end')) return CANCELLED;
     if (typeof wish !== 'string' && isSameSchedule(wish, list.event))
       return badCommand('no-change', 'the event has that time and place');
+    if (typeof wish !== 'string' && expiresAt !== null && endOf(wish) > expiresAt)
+      return OUTLASTS_EXPIRY;
     const { members } = status.current();
     const change = { message, ...changeFor(wish, event, list.event) };
     const affected =
@@ -228,7 +236,7 @@ export class ListCommands {
         : [list];
     const closing = recordOf(isOwn ? LIST_CLOSING : ADMIN_LIST_CLOSING, { message });
     const followUps: SendCompletion['followUps'] = (notice) => [
-      scheduleRecordOf({ ...change, notice }, isOwn),
+      scheduleRecordOf({ ...change, notice }, isOwn, expiresAt),
       // A schedule never affects who is on the list: only a closing ends the picks.
       ...(change.isCancelled && change.occurrence === undefined ? [closing] : []),
     ];
@@ -243,7 +251,7 @@ export class ListCommands {
       writtenIn: open.ok ? open.value : undefined,
     });
     return new Promise((settle) => {
-      outbox.enqueue(record, { followUps, settle, tap });
+      outbox.enqueue({ ...record, expiresAt: expiresAt ?? undefined }, { followUps, settle, tap });
       // A deletion of the event in the same flush would precede the schedule, and so miss it.
       outbox.flush();
     });
@@ -303,10 +311,15 @@ function listsEndedBy({ ending }: Pick<ScheduleChange, 'ending'>, list: List): r
   );
 }
 
-function scheduleRecordOf(change: ScheduleChange, isOwn: boolean): EncodedRecord {
+function scheduleRecordOf(
+  change: ScheduleChange,
+  isOwn: boolean,
+  expiresAt: number | null,
+): EncodedRecord {
   const { schedule } = change;
-  if (!isSeries(schedule)) return recordOf(isOwn ? SCHEDULE : ADMIN_RESCHEDULE, change);
+  if (!isSeries(schedule))
+    return { ...recordOf(isOwn ? SCHEDULE : ADMIN_RESCHEDULE, change), expiresAt };
   return isOwn
-    ? recordOf(SERIES, change)
+    ? { ...recordOf(SERIES, change), expiresAt }
     : recordOf(ADMIN_SERIES_END, { ...change, schedule: { ...schedule, place: '' } });
 }

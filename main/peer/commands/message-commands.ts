@@ -72,10 +72,12 @@ import type { ReducedPictures } from './reduced-pictures.ts';
 import type { TopicCommands, TopicRef } from './topic-commands.ts';
 import { messageRecordOf, type NewMessage } from './message-record.ts';
 import { TOPIC_ID_BYTES } from '../../../shared/record/topic.ts';
+import { endOf } from '../../../shared/view/series.ts';
+import { wallNow } from '../../util/clock.ts';
 
 export interface MessageCommandsDeps extends Pick<
   ServiceParts,
-  'files' | 'group' | 'history' | 'options' | 'outbox' | 'status'
+  'expiries' | 'files' | 'group' | 'history' | 'options' | 'outbox' | 'status'
 > {
   readonly adminDeletions: Pick<AdminDeletions, 'prepare'>;
   readonly cascadingDeletion: CascadingDeletion;
@@ -168,14 +170,17 @@ export class MessageCommands {
     this.#enqueue(this.#encodeText(text), { settle });
   }
 
-  /** Sends a list; the text is its question. With a schedule it is an event, and the text is its title. */
+  /** Sends a list; the text is its question. With a schedule it is an event, the text is its title, and its lifetime counts from its end. */
   sendList({ schedule, tap, text, topic, ...list }: NewListMessage & Tapped): Promise<SendOutcome> {
+    const expiresAt =
+      schedule && this.#deps.expiries.expiryFrom(Math.max(wallNow(), endOf(schedule)));
     const followUps: SendCompletion['followUps'] = (message) => {
       if (schedule === undefined) return [];
       const change = { message, schedule, isCancelled: false, notice: null };
-      return [recordOf(schedule.rule ? SERIES : SCHEDULE, change)];
+      return [{ ...recordOf(schedule.rule ? SERIES : SCHEDULE, change), expiresAt }];
     };
-    const encoded = this.#encodeList({ text, topic }, list, schedule);
+    const record = this.#encodeList({ text, topic }, list, schedule);
+    const encoded = record.ok ? ok({ ...record.value, expiresAt }) : record;
     return new Promise((settle) => this.#enqueue(encoded, { followUps, settle, tap }));
   }
 

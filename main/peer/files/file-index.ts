@@ -6,7 +6,7 @@ import type { PictureRecord } from '../../../shared/group-info/group-info.ts';
 import type { MessageId, PeerKey } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { type SignatureCheck, payloadOf } from '../../../shared/record/payload.ts';
-import { hasFile, decodeRecord } from '../../../shared/record/record.ts';
+import { hasFile, decodeRecord, expiryOf } from '../../../shared/record/record.ts';
 import { must } from '../../../shared/util/assert.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -33,6 +33,8 @@ export interface SentFile {
   readonly size: number;
   /** The record's random salt. */
   readonly salt: Uint8Array;
+  /** Null or missing if its message stays. */
+  readonly expiresAt?: number | null;
 }
 
 export class FileIndex {
@@ -83,7 +85,17 @@ export class FileIndex {
     const salt = Uint8Array.from(
       must(decodeRecord(message.body), 'a file message is a valid record').salt,
     );
-    this.#sent.set(id, { kind: 'attachment', message: id, author, sentAt, digest, size, salt });
+    const expiresAt = expiryOf(message.body);
+    this.#sent.set(id, {
+      kind: 'attachment',
+      message: id,
+      author,
+      sentAt,
+      digest,
+      size,
+      salt,
+      expiresAt,
+    });
     const known = this.#track(id, digest, { author, size, isAutoDownload: false });
     // The author's clock may be ahead.
     known.sentAt = Math.max(known.sentAt, Math.min(message.sentAt, wallNow()));

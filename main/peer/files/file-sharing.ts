@@ -298,6 +298,14 @@ export class FileSharing implements QuotaTenant {
     });
   }
 
+  /** Removes the files of the messages that are due. */
+  removeExpired(now: number): void {
+    this.#afterLoad(() => {
+      for (const { author, expiresAt, message } of [...this.#index.sent.values()])
+        if ((expiresAt ?? Infinity) <= now) this.#applyDeletion(message, author);
+    });
+  }
+
   /** Handles a message that is back, because its deletion was void. */
   onMessageRestored(message: Message): void {
     this.#afterLoad(() => this.#index.undelete(message.id));

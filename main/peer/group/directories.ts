@@ -19,6 +19,9 @@ import { TopicDirectory } from '../../../shared/record/topic-directory.ts';
 import { VoterDirectory } from '../../../shared/record/roster/voter-directory.ts';
 import { verifySignature } from '../keys/identity.ts';
 import type { GroupState } from './group-state.ts';
+import { AdminChoice } from '../../../shared/record/admin-choice.ts';
+import type { ValueOf } from '../../../shared/record/declaration.ts';
+import { LIFETIME } from '../../../shared/record/record-types.ts';
 
 /** A directory ignores the record types of the others. Each method returns whether the directory may have changed. */
 interface Directory {
@@ -36,6 +39,7 @@ export class Directories {
   readonly blobPointers: BlobDirectory;
   readonly push: PushDirectory;
   readonly reach: ReachDirectory;
+  readonly lifetime: AdminChoice<ValueOf<typeof LIFETIME>>;
   readonly dhtSecrets: DhtSecretDirectory;
   readonly handovers: HandoverDirectory;
   readonly voters: VoterDirectory;
@@ -54,6 +58,7 @@ export class Directories {
     this.blobPointers = new BlobDirectory(hasValidSignature);
     this.push = new PushDirectory(hasValidSignature);
     this.reach = new ReachDirectory(hasValidSignature);
+    this.lifetime = new AdminChoice(LIFETIME, hasValidSignature);
     this.dhtSecrets = new DhtSecretDirectory(hasValidSignature);
     this.handovers = new HandoverDirectory(hasValidSignature, () => group.id);
     this.voters = new VoterDirectory(hasValidSignature);
@@ -71,6 +76,7 @@ export class Directories {
       this.dhtSecrets,
       group.learners,
       handovers,
+      this.lifetime,
       mail,
       profiles,
       push,

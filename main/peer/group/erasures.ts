@@ -1,15 +1,17 @@
 /**
- * Erases a deleted record wherever this peer holds it: in the store, in the replica's memory, among the detached messages, and in what the
+ * Erases a deleted or expired record wherever this peer holds it: in the store, in the replica's memory, among the detached messages, and in what the
  * replica is about to write, send or report. The view and the files follow the deletion itself.
  */
 import type { MessageId } from '../../../shared/model.ts';
 import { messagesIn, type ProtocolFrame } from '../../../shared/protocol/frames.ts';
 import type { CoreEvent, Ready, WriteOp } from '../../../shared/protocol/ready.ts';
-import { type Message, retainableCopy } from '../../../shared/protocol/types.ts';
+import { bytesEqual, type Message, retainableCopy } from '../../../shared/protocol/types.ts';
 import { erase, erasureTargetsOf } from '../../../shared/record/erasure.ts';
+import { dueTimeOf, expiredForm, isPremature } from '../../../shared/record/expiry.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
 import { ADMIN_DELETION, DELETION, DEVICE_DELETION } from '../../../shared/record/record-types.ts';
-import { recordTypeOf } from '../../../shared/record/record.ts';
+import { expiryOf, isErased, recordTypeOf } from '../../../shared/record/record.ts';
+import { inTimeSlices, wallNow } from '../../util/clock.ts';
 import { sha256 } from '../keys/identity.ts';
 import type { RuntimeParts } from '../runtime/parts.ts';
 import type { GroupState } from './group-state.ts';
@@ -32,6 +34,9 @@ export class Erasures {
   readonly #deps: ErasuresDeps;
   readonly #byTarget = new Map<MessageId, readonly Message[]>();
   #deletionCount = 0;
+  /** The pending messages that will expire. A leader whose clock is ahead orders their tombstones, which must not replace them here. */
+  readonly #expiring = new Map<MessageId, Message>();
+  #hasSeenExpiry = false;
 
   constructor(deps: ErasuresDeps) {
     this.#deps = deps;
@@ -53,8 +58,32 @@ export class Erasures {
 
   /** Applies the authors' deletions among messages that the store has, or is about to write. The store applies those by itself. */
   applyStored(messages: readonly Message[]): void {
-    for (const message of messages)
+    for (const message of messages) {
       if (recordTypeOf(message.body) === DELETION) this.#eraseInMemory(message);
+      else if (expiryOf(message.body) !== null) this.#trackExpiring(message);
+    }
+  }
+
+  #trackExpiring(message: Message): void {
+    this.#hasSeenExpiry = true;
+    if (!isErased(message.body) && !('kind' in message)) this.#expiring.set(message.id, message);
+  }
+
+  /** Erases the messages in the replica's memory and the `detached` ones that are due. Resolves with the next expiry among them. */
+  async eraseExpired(detached: readonly Message[], now: number): Promise<number> {
+    const log = this.#deps.runner.replica?.inspect();
+    const held = [
+      ...detached,
+      ...[...(log?.pending ?? [])].flatMap((id) => log?.pendingMessage(id) ?? []),
+    ];
+    for (let seq = log?.tailFrom ?? 1; seq <= (log?.last.seq ?? 0); seq++) {
+      const entry = log?.entryAt(seq);
+      if (entry?.kind === 'message') held.push(entry);
+    }
+    const due = held.filter(({ body }) => dueTimeOf(body) <= now);
+    for await (const { id } of inTimeSlices(due)) this.#eraseHeld(id);
+    const later = held.map(({ body }) => dueTimeOf(body)).filter((time) => time > now);
+    return later.reduce((a, b) => Math.min(a, b), Infinity);
   }
 
   /** Stops applying a deletion that has proved void. */
@@ -72,8 +101,18 @@ export class Erasures {
     this.#deps.runner.replica?.replaceBody(message.id, Uint8Array.from(message.body));
   }
 
-  /** The message's tombstone if it is deleted, and otherwise the same object. */
+  /** The message's tombstone if it is deleted or expired, and otherwise the same object. A premature tombstone gets its content back if that is here. */
   readonly erased = <M extends Message>(message: M): M => {
+    if (expiryOf(message.body) === null || ('kind' in message && message.kind !== 'message'))
+      return this.#deleted(message);
+    const now = wallNow();
+    const whole = isPremature(message.body, now) ? this.#expiring.get(message.id) : undefined;
+    const isSame = whole !== undefined && bytesEqual(expiredForm(sha256, whole.body), message.body);
+    const held = this.#deleted(isSame ? { ...message, body: whole.body } : message);
+    return dueTimeOf(held.body) <= now ? { ...held, body: expiredForm(sha256, held.body) } : held;
+  };
+
+  readonly #deleted = <M extends Message>(message: M): M => {
     const { hasValidSignature, roster } = this.#deps.group;
     const retained = this.#byTarget.get(message.id);
     const byAdmin = roster.adminDeletions.get(message.id);
@@ -94,7 +133,11 @@ export class Erasures {
   }
 
   get #isIdle(): boolean {
-    return this.#byTarget.size === 0 && this.#deps.group.roster.adminDeletions.size === 0;
+    return (
+      !this.#hasSeenExpiry &&
+      this.#byTarget.size === 0 &&
+      this.#deps.group.roster.adminDeletions.size === 0
+    );
   }
 
   /** Applies the authors' deletions that a turn writes, and returns its output without deleted content. */
@@ -106,13 +149,15 @@ export class Erasures {
     const frames = new Map<ProtocolFrame, ProtocolFrame>();
     for (const { frame } of sends)
       if (!frames.has(frame)) frames.set(frame, this.#erasedFrame(frame));
-    return {
+    const erased = {
       ...ready,
       write: write && { ...write, ops: write.ops.map((op) => this.#erasedOp(op)) },
       sends: sends.map(({ frame, to }) => ({ to, frame: frames.get(frame) ?? frame })),
       committed: this.allErased(committed),
       events: events.map((event) => this.#erasedEvent(event)),
     };
+    for (const { id } of this.#expiring.size === 0 ? [] : committed) this.#expiring.delete(id);
+    return erased;
   }
 
   /** Whether a turn sends the target of a deletion that the roster judges only when the turn is applied. */
@@ -132,11 +177,16 @@ export class Erasures {
     this.#deletionCount += 1;
     for (const target of erasureTargetsOf(deletion.body)) {
       if (recordTypeOf(deletion.body) !== ADMIN_DELETION) this.#retain(target, deletion);
-      const tombstone = this.#eraseInReplica(target);
-      const erased = this.#deps.eraseDetached(target) ?? tombstone;
-      if (erased !== null)
-        this.#deps.lifecycle.emit({ kind: 'erased', id: target, payload: payloadOf(erased.body) });
+      this.#eraseHeld(target);
     }
+  }
+
+  #eraseHeld(id: MessageId): void {
+    const tombstone = this.#eraseInReplica(id);
+    const erased = this.#deps.eraseDetached(id) ?? tombstone;
+    if (erased === null) return;
+    this.#expiring.delete(id);
+    this.#deps.lifecycle.emit({ kind: 'erased', id, payload: payloadOf(erased.body) });
   }
 
   #retain(target: MessageId, deletion: Message): void {
@@ -165,11 +215,15 @@ export class Erasures {
     return op.kind === 'add-pending' ? { ...op, messages: this.allErased(op.messages) } : op;
   }
 
+  /**
+   * What has expired is a tombstone in memory and in each read already. Only a message that has just arrived is passed on whole, so that a
+   * leader whose clock is ahead takes it from nobody else.
+   */
   #erasedFrame(frame: ProtocolFrame): ProtocolFrame {
     if (frame.kind === 'submit' || frame.kind === 'tentative')
-      return { ...frame, messages: this.allErased(frame.messages) };
+      return { ...frame, messages: frame.messages.map(this.#deleted) };
     if (frame.kind === 'accept' || frame.kind === 'entries')
-      return { ...frame, entries: this.allErased(frame.entries) };
+      return { ...frame, entries: frame.entries.map(this.#deleted) };
     return frame;
   }
 

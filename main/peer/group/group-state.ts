@@ -44,6 +44,8 @@ import type { RuntimeParts } from '../runtime/parts.ts';
 import { StateWriter } from '../../util/state-writer.ts';
 import type { MissingRecords } from './missing-records.ts';
 import { isHoleHash } from '../../../shared/protocol/hole-hash.ts';
+import { isExpiredForm, isPremature } from '../../../shared/record/expiry.ts';
+import { wallNow } from '../../util/clock.ts';
 
 export interface GroupStateDeps extends Pick<
   RuntimeParts,
@@ -255,7 +257,9 @@ export class GroupState {
    * could be ordered in place of the whole record. A former admin's passes, because a fork makes final tombstones pending again. An entry is
    * judged later (void-erasures.ts), since it precedes its deletion, and perhaps the admin's appointment.
    */
-  readonly isWithheld = ({ body }: Message): boolean => {
+  readonly isWithheld = ({ author, body }: Message, from?: PeerKey): boolean => {
+    // Only its author may take a message back before its expiry.
+    if (isExpiredForm(body)) return from !== author && isPremature(body, wallNow());
     const deleter = deletingAdminIn(body);
     return deleter !== null && !this.roster.wasEverAdmin(deleter);
   };

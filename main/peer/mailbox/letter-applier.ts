@@ -43,6 +43,7 @@ export interface LetterApplierDeps extends Pick<
   | 'network'
   | 'runner'
   | 'store'
+  | 'voidErasures'
 > {
   readonly topology: Pick<MailTopology, 'mailGroup'>;
   readonly mailStore: MailStore;
@@ -286,12 +287,17 @@ export class LetterApplier {
     const commit = runner.commitIndex;
     const isValidAndUncommitted = (record: Message | Entry): boolean =>
       (hasConflict || !('seq' in record) || record.seq > commit) && group.hasValidSignature(record);
+    this.#deps.voidErasures.restoreAmong(letters.flatMap(recordsIn));
     const recordsOf = (some: readonly Letter[]): readonly Message[] =>
-      some.flatMap(recordsIn).filter(isValidAndUncommitted);
+      some.flatMap((letter) =>
+        recordsIn(letter).filter(
+          (record) =>
+            isValidAndUncommitted(record) &&
+            (letter.welcome?.hasHistory === false || !group.isWithheld(record, letter.sender.key)),
+        ),
+      );
     const partial = recordsOf(letters.filter(({ welcome }) => welcome?.hasHistory === false));
-    const whole = recordsOf(letters.filter(({ welcome }) => welcome?.hasHistory !== false)).filter(
-      (record) => !group.isWithheld(record),
-    );
+    const whole = recordsOf(letters.filter(({ welcome }) => welcome?.hasHistory !== false));
     // Store the records of a welcome without the history as detached: they must keep their order, even where a predecessor is missing.
     if (partial.length > 0 && commit === 0) detachedMessages.add(partial);
     else if (this.#deps.directories.mail.isEmpty) void detachedMessages.addUnlessLogged(partial);

@@ -32,6 +32,7 @@ import {
 import {
   type Allocate,
   chainedLength,
+  depthOf,
   HEADER_BYTES,
   MERKLE_DEPTH_MAX,
   NODE_BYTES,
@@ -149,7 +150,7 @@ function writeShort(entry: Entry, before: Entry, authors: Authors): boolean {
 /** A bit for each part of a record's proof that equals the same bytes of `earlier`. */
 function repeatedParts(record: Uint8Array, earlier: Uint8Array): number {
   let repeated = 0;
-  for (let part = 0; part < PARTS_BEFORE_PATH + (record[1] as number); part++) {
+  for (let part = 0; part < PARTS_BEFORE_PATH + depthOf(record); part++) {
     const end = PART_BOUNDS[part + 1] as number;
     let at = PART_BOUNDS[part] as number;
     while (at < end && record[at] === earlier[at]) at++;

@@ -6,6 +6,8 @@ import { encodeValue, TEXT } from '../../../shared/record/record-types.ts';
 export interface EncodedRecord {
   readonly type: number;
   readonly content: Uint8Array;
+  /** Null for a record that stays. If it is missing, the outbox asks its owner. */
+  readonly expiresAt?: number | null | undefined;
   /** Exists only for the compiler. */
   readonly '~encoded': true;
 }

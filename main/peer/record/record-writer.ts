@@ -26,6 +26,8 @@ export interface RecordRequest {
   readonly sentAt: number;
   readonly type: number;
   readonly content: Uint8Array;
+  /** Null or missing for a record that stays. */
+  readonly expiresAt?: number | null | undefined;
   /** For a record that is written twice and must get the same id; otherwise the salt is random. */
   readonly salt?: Uint8Array | undefined;
   /** For a record that is signed again: its former id. Where its content names the former id of an earlier such record, it gets the new one. */
@@ -59,9 +61,10 @@ export class RecordWriter {
   #writeBatch(records: readonly RecordRequest[]): SignedSubmission[] {
     const author = this.#identity.publicKey;
     const salts = secureRandomBytes(records.length * SALT_BYTES);
-    const chained = records.map(({ sentAt, type, content, salt, formerId }, i) => {
+    const chained = records.map(({ sentAt, type, content, expiresAt, salt, formerId }, i) => {
       const record = {
         type,
+        expiresAt,
         content: formerId === undefined ? content : withIdsReplaced(content, this.#newIds),
         salt: salt ?? salts.subarray(i * SALT_BYTES, (i + 1) * SALT_BYTES),
       };

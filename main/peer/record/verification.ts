@@ -18,6 +18,7 @@ import { chainHashWith } from '../../../shared/protocol/wire/codec.ts';
 import { HASH_BYTES } from '../../../shared/protocol/wire/entry-codec.ts';
 import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
 import { deletionIn } from '../../../shared/record/erasure.ts';
+import { isExpiredForm } from '../../../shared/record/expiry.ts';
 import { verifyAdmission } from '../../../shared/record/membership.ts';
 import { merkleRootOf } from '../../../shared/record/merkle-proof.ts';
 import { ADMISSION, encodeValue } from '../../../shared/record/record-types.ts';
@@ -174,11 +175,13 @@ export class RecordVerifier {
     return messages.length === 0 ? null : { kind: 'submit', messages };
   }
 
-  /** Whether a message's id matches its record, and its content is present unless a deletion replaces it. Only the roster can tell whether an admin's is valid. */
+  /** Whether a message's id matches its record, and its content is present unless it has an expiry or a deletion replaces it. Only the roster can tell whether an admin's is valid, and only a clock whether the expiry has come. */
   isIntact(message: Message): boolean {
     if (isHole(message)) return false;
     if (!(message instanceof DerivedEntry) && !this.#hasMatchingId(message)) return false;
-    return !isErased(message.body) || this.#carriesValidDeletion(message);
+    return (
+      !isErased(message.body) || isExpiredForm(message.body) || this.#carriesValidDeletion(message)
+    );
   }
 
   #hasMatchingId({ id, author, after, sentAt, body }: Message): boolean {

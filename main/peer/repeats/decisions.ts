@@ -35,6 +35,7 @@ const SCOPES = new Map<unknown, Scope>([
     types.MEMBER_PICTURE,
     types.FILE_SERVERS,
     types.REACH,
+    types.LIFETIME,
   ].map((type) => [type, 'control'] as const),
   ...[
     types.EDIT,
@@ -110,6 +111,7 @@ export class ControlDecisions {
         );
       case 'mailbox':
       case 'file-servers':
+      case 'lifetime':
         return roster.mayChooseServersAt(author, seq);
       case 'browsers':
         return isAdmin();

@@ -30,6 +30,7 @@ export function subjectsOf(payload: Payload, author: PersonKey): readonly string
     case 'mailbox':
     case 'file-servers':
     case 'reach':
+    case 'lifetime':
     case 'browsers':
       return [kind];
     case 'member-name':

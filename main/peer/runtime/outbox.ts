@@ -29,7 +29,10 @@ export interface SendCompletion {
   readonly tap?: TapId | undefined;
   /** No `durable` event is emitted for the record. */
   readonly omitsEvent?: true;
-  /** Records that need the id of this one or of an earlier one. The same flush submits them, so all are stored in one transaction. */
+  /**
+   * Records that need the id of this one or of an earlier one. The same flush submits them, so all are stored in one transaction. They
+   * stay unless they name an expiry.
+   */
   readonly followUps?: (id: MessageId) => readonly EncodedRecord[];
 }
 
@@ -40,16 +43,23 @@ export interface OutboxOwner {
   readonly refusalOf?: (type: number) => PeerError | null;
   /** Must schedule a call of {@link Outbox.flush}. */
   readonly scheduleFlush: () => void;
+  /** The expiry of a record that comes without one. If it has to be read first, the record and all behind it wait. */
+  readonly expiryFor?: (record: RecordRequest) => number | null | Promise<number | null>;
   readonly personOf: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;
   readonly onDurable: (message: DecodedMessage) => void;
+}
+
+interface QueuedRecord {
+  record: RecordRequest;
+  readonly completion: SendCompletion;
 }
 
 export class Outbox {
   readonly #owner: OutboxOwner;
   readonly #clock = new HybridClock();
   readonly #submitted = new Map<MessageId, SendCompletion>();
-  #queue: { readonly record: RecordRequest; readonly completion: SendCompletion }[] = [];
+  #queue: QueuedRecord[] = [];
   #sign: ((records: readonly RecordRequest[]) => readonly SignedSubmission[]) | null = null;
   readonly #onDrained: (() => void)[] = [];
   /** The latest taps that are under way or durable, oldest first. */
@@ -112,15 +122,27 @@ export class Outbox {
     unsigned: Omit<RecordRequest, 'sentAt'> & { readonly sentAt?: number },
     completion: SendCompletion,
   ): void {
-    const { content, formerId, salt, type } = unsigned;
+    const { content, expiresAt, formerId, salt, type } = unsigned;
     const refusal = this.#owner.rejectsCommands()
       ? CLOSED_BEFORE_STORED
       : (this.#owner.refusalOf?.(type) ?? null);
     if (refusal !== null) return this.#reject(completion, refusal);
     const now = wallNow();
     const sentAt = unsigned.sentAt ?? (hasTrait(type, 'wall-time') ? now : this.#clock.next(now));
-    this.#queue.push({ record: { sentAt, type, content, salt, formerId }, completion });
+    const queued = { record: { sentAt, type, content, expiresAt, salt, formerId }, completion };
+    this.#queue.push(queued);
+    if (expiresAt === undefined) this.#findExpiry(queued);
     this.#owner.scheduleFlush();
+  }
+
+  #findExpiry(queued: QueuedRecord): void {
+    const expiresAt = this.#owner.expiryFor?.(queued.record) ?? null;
+    if (!(expiresAt instanceof Promise)) queued.record = { ...queued.record, expiresAt };
+    else
+      void expiresAt.then((found) => {
+        queued.record = { ...queued.record, expiresAt: found };
+        this.#owner.scheduleFlush();
+      });
   }
 
   /** Queues a record. Resolves once it is durable, or with the rejection. */
@@ -181,8 +203,10 @@ export class Outbox {
   /** Submits the queued records, signed as one batch. */
   flush(): void {
     if (this.#sign === null || this.#queue.length === 0) return;
-    const queued = this.#queue;
-    this.#queue = [];
+    const waiting = this.#queue.findIndex(({ record }) => record.expiresAt === undefined);
+    if (waiting === 0) return;
+    const queued = this.#queue.splice(0, waiting === -1 ? this.#queue.length : waiting);
+    const followUps: QueuedRecord[] = [];
     for (const [i, submission] of this.#sign(queued.map(({ record }) => record)).entries()) {
       const completion = queued[i]?.completion;
       if (completion !== undefined) this.#submitted.set(submission.id, completion);
@@ -191,10 +215,11 @@ export class Outbox {
       this.#owner.submit(submission);
       if (completion?.followUps === undefined) continue;
       for (const unsigned of completion.followUps(submission.id)) {
-        const record = { ...unsigned, sentAt: this.#clock.next(wallNow()) };
-        this.#queue.push({ record, completion: { settle: () => undefined } });
+        const record = { expiresAt: null, ...unsigned, sentAt: this.#clock.next(wallNow()) };
+        followUps.push({ record, completion: { settle: () => undefined } });
       }
     }
+    this.#queue = [...followUps, ...this.#queue];
     this.flush();
   }
 

@@ -129,7 +129,9 @@ export class Healing implements MessageListener, StatusExtension {
     );
     const records = [...unsent, ...changes].flatMap(({ body, id, sentAt }) => {
       const record = isErased(body) ? null : decodeRecord(body);
-      return record ? { type: record.type, content: record.content, sentAt, formerId: id } : [];
+      if (record === null) return [];
+      const { content, expiresAt = null, type } = record;
+      return { type, content, sentAt, expiresAt, formerId: id };
     });
     if (!(await outbox.sendFirst(records)).every(({ ok }) => ok))
       return logger.warn('stranded-not-sent', { count: records.length });

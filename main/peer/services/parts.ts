@@ -20,6 +20,7 @@ import type { RefusalHandler } from './refusal-handler.ts';
 import type { LogEvidence } from './log-evidence.ts';
 import type { VoidErasures } from './void-erasures.ts';
 import type { StorageReceipts } from './storage-receipts.ts';
+import type { Expiries } from './expiries.ts';
 
 /** `GroupParts`, plus access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
 export interface ServiceParts extends GroupParts {
@@ -28,6 +29,7 @@ export interface ServiceParts extends GroupParts {
   readonly debts: Debts;
   readonly departureProof: DepartureProof;
   readonly diagnostics: Diagnostics;
+  readonly expiries: Expiries;
   readonly featureAnnouncer: FeatureAnnouncer;
   readonly files: FileSharing;
   readonly forkAnnouncements: ForkAnnouncements;

@@ -1,7 +1,8 @@
 /**
  * Fetches a record again from a connected member if its tombstone proves unjustified. A device's deletion erases its target at once, and is
  * void if the device turns out to have been retired before. A tombstone in an admin's name precedes its deletion in the log, and
- * withholds the record if this peer catches up without finding a valid one.
+ * withholds the record if this peer catches up without finding a valid one. An expired record's tombstone is premature if a device whose
+ * clock was ahead has made it, be it this one or another.
  */
 import type { MessageId, PeerId, Seq } from '../../../shared/model.ts';
 import type { Entries } from '../../../shared/protocol/frames.ts';
@@ -18,8 +19,10 @@ import {
   deletionIn,
   erasureTargetsOf,
 } from '../../../shared/record/erasure.ts';
-import { chainedPart, isErased } from '../../../shared/record/record.ts';
+import { isExpiredForm, isPremature } from '../../../shared/record/expiry.ts';
+import { chainedPart, expiryOf, isErased } from '../../../shared/record/record.ts';
 import { isRetiredAt } from '../../../shared/record/roster/rulings.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { sha256 } from '../keys/identity.ts';
@@ -42,6 +45,7 @@ export interface VoidErasuresDeps extends Pick<
   | 'runner'
 > {
   readonly files: Pick<FileSharing, 'onMessageRestored'>;
+  readonly onRestored: () => void;
 }
 
 interface Tombstone {
@@ -68,7 +72,8 @@ export class VoidErasures implements MessageListener {
   }
 
   apply(message: Message, { stage }: MessageArrival): void {
-    if (stage === 'final' && this.#lacksAdminDeletion(message)) this.#unchecked.add(message.id);
+    const isSuspect = this.#lacksAdminDeletion(message) || isEarly(message);
+    if (stage === 'final' && isSuspect) this.#unchecked.add(message.id);
     for (const target of erasureTargetsOf(message.body)) {
       if (this.#deps.group.roster.adminDeletions.has(target)) this.#unchecked.delete(target);
       else if (stage === 'final' && adminDeletionIn(message.body)) this.#unchecked.add(target);
@@ -85,8 +90,16 @@ export class VoidErasures implements MessageListener {
       for await (const entries of this.#deps.history.all('tombstones', commit))
         for (const entry of entries)
           if (this.#lacksAdminDeletion(entry)) this.#unchecked.add(entry.id);
-      this.afterTurn();
+      await this.findPremature();
     });
+  }
+
+  /** Call at the start, and when the clock has been set back. */
+  async findPremature(): Promise<void> {
+    const { history, runner } = this.#deps;
+    for await (const entries of history.all({ erasedUntil: wallNow() }, Infinity))
+      for (const { id, seq } of entries) if (seq <= runner.commitIndex) this.#unchecked.add(id);
+    this.afterTurn();
   }
 
   #lacksAdminDeletion({ body, id }: Message): boolean {
@@ -126,14 +139,16 @@ export class VoidErasures implements MessageListener {
     this.afterTurn();
   }
 
-  /** Empty unless a retired device has erased the record, or a member in an admin's name. No admin's deletion may name it. */
+  /** Empty unless the record was erased before its expiry, by a retired device, or by a member in an admin's name. No admin's deletion may name it. */
   async #tombstoneOf(message: MessageId): Promise<readonly Tombstone[]> {
     const { group, history, runner } = this.#deps;
     if (group.roster.adminDeletions.has(message)) return [];
     const [entry] = await history.read({ only: { message }, from: 1, to: runner.commitIndex });
-    const deletion = entry === undefined ? null : deletionIn(entry);
-    if (entry === undefined || deletion === null) return [];
-    if (!this.#isByRetiredDevice(deletion) && !this.#lacksAdminDeletion(entry)) return [];
+    if (entry === undefined) return [];
+    const deletion = deletionIn(entry);
+    const isVoid =
+      deletion !== null && (this.#isByRetiredDevice(deletion) || this.#lacksAdminDeletion(entry));
+    if (!isVoid && !isEarly(entry)) return [];
     const [before] = await history.entries(entry.seq - 1, 1);
     return before === undefined ? [] : [{ entry, after: { epoch: before.epoch, seq: before.seq } }];
   }
@@ -184,20 +199,34 @@ export class VoidErasures implements MessageListener {
 
   /** Handles the answer to a request. The caller has checked that each id matches its record. */
   onEntries(from: PeerId, { entries }: Entries): void {
+    const messages = entries.filter(({ id, kind }) => kind === 'message' && this.#wanted.has(id));
+    for (const { id } of messages) this.#asked.get(from)?.add(id);
+    this.restoreAmong(messages);
+    this.#ask(from);
+  }
+
+  /** Takes the wanted ones from records whose ids the caller has checked. */
+  restoreAmong(messages: readonly Message[]): void {
     const { erasures, files, lifecycle } = this.#deps;
-    const wantedBefore = this.#wanted.size;
-    for (const { body, id, kind } of entries) {
+    let hasRestored = false;
+    for (const { body, id } of this.#wanted.size === 0 ? [] : messages) {
       const tombstone = this.#wanted.get(id)?.entry;
-      if (tombstone === undefined || kind !== 'message') continue;
-      this.#asked.get(from)?.add(id);
-      if (isErased(body) || !hasSameChainedPart(body, tombstone.body)) continue;
-      this.#wanted.delete(id);
+      if (tombstone === undefined) continue;
+      if ((expiryOf(tombstone.body) ?? Infinity) <= wallNow()) this.#wanted.delete(id);
+      if (isErased(body) || !hasSameChainedPart(body, tombstone.body) || !this.#wanted.delete(id))
+        continue;
+      hasRestored = true;
       erasures.restore({ ...tombstone, body });
       files.onMessageRestored({ ...tombstone, body });
     }
-    if (this.#wanted.size < wantedBefore) lifecycle.emit({ kind: 'restored' });
-    this.#ask(from);
+    if (!hasRestored) return;
+    lifecycle.emit({ kind: 'restored' });
+    this.#deps.onRestored();
   }
+}
+
+function isEarly({ body }: Message): boolean {
+  return isExpiredForm(body) && isPremature(body, wallNow());
 }
 
 /** An id does not cover the signature, but the log's hash does. */

@@ -11,13 +11,16 @@ import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { framedBytes } from '../../../shared/protocol/wire/entry-codec.ts';
 import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { UUID_BYTES } from '../../../shared/protocol/wire/uuid.ts';
+import { dueTimeOf, expiredForm } from '../../../shared/record/expiry.ts';
 import { DELETION } from '../../../shared/record/record-types.ts';
 import { HEALTHY, type Recovery } from '../../../shared/recovery/recovery.ts';
 import { assert } from '../../../shared/util/assert.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { bytesOfHex } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
+import { sha256 } from '../keys/identity.ts';
 import { WalCheckpointer } from './wal-checkpointer.ts';
-import { Eraser } from './eraser.ts';
+import { Eraser, expiryBytes } from './eraser.ts';
 import { checkAtOpening, checkChain } from './integrity-check.ts';
 import { ENTRY_KINDS, type LogRow, MESSAGE, validLogRow } from './log-row.ts';
 import { type LogStatements, prepareLogStatements } from './log-statements.ts';
@@ -40,6 +43,7 @@ import {
   crcOfKnown,
   type EntrySpan,
   ERASE,
+  EXPIRE,
   type MessageSpan,
   OP,
   packIds,
@@ -159,7 +163,29 @@ export class LogDatabase {
       if (failure !== null) return err(failure);
     }
     file.removeLegacyJournal();
-    return ok(this);
+    const failure = this.#eraseExpired(wallNow());
+    return failure === null ? ok(this) : err(failure);
+  }
+
+  /** Erases what has expired while the folder was closed, before anything is read. */
+  #eraseExpired(now: number): PeerError | null {
+    let failure: PeerError | null = null;
+    while (failure === null && (this.#eraser?.nextExpiry ?? Infinity) <= now)
+      failure = this.transaction(() => this.#expire(now));
+    return failure ?? (this.#hasErasedDataInWal ? this.checkpoint() : null);
+  }
+
+  #expire(now: number): void {
+    this.#eraser?.expire(now);
+    this.#hasErasedDataInWal = true;
+  }
+
+  /** `LogStore.nextExpiry`, packed; empty if there is none. */
+  nextExpiry(): Uint8Array {
+    const next = this.#eraser?.nextExpiry ?? Infinity;
+    this.#writer.reset();
+    if (next !== Infinity) this.#writer.u53(next);
+    return this.#writer.take();
   }
 
   /** Verifies the whole hash chain, which reads every entry; null if it is intact. */
@@ -246,6 +272,8 @@ export class LogDatabase {
         return this.#applyDeletion(packed, readMessageSpan(r));
       case RESTORE:
         return this.#eraser?.restore(unpackMessage(packed, readMessageSpan(r)));
+      case EXPIRE:
+        return this.#expire(r.u53());
       case REPLACE:
         return this.#replace(packed, r);
       case OP.promise:
@@ -340,7 +368,7 @@ export class LogDatabase {
     w.reset();
     for (let at = 0; at < packed.length; at += UUID_BYTES) {
       const row = this.#statements.readOne.get(packed.subarray(at, at + UUID_BYTES), 1, Infinity);
-      if (row !== undefined) packRow(w, validLogRow(row as LogRow));
+      if (row !== undefined) packRow(w, withoutExpired(validLogRow(row as LogRow), wallNow()));
     }
     return w.take();
   }
@@ -351,10 +379,11 @@ export class LogDatabase {
     w.reset();
     let first = true;
     let bytes = 0;
+    const now = wallNow();
     for (const row of this.#rowsIn(range)) {
       bytes += framedBytes(validLogRow(row)[8]);
       if (bytes > range.bytesMax && !first) break;
-      packRow(w, row);
+      packRow(w, withoutExpired(row, now));
       first = false;
     }
     return w.take();
@@ -362,10 +391,12 @@ export class LogDatabase {
 
   #rowsIn({ from, to, only, bytesMax }: EntryRange): Iterable<LogRow> {
     if (only === undefined) return this.#ranges.read(from, to, bytesMax);
-    const { readAdditions, readAt, readByKind, readOne } = this.#statements;
+    const { readAdditions, readAt, readByKind, readOne, readPremature } = this.#statements;
     const rowsBy = (): IterableIterator<unknown> => {
       if (typeof only === 'string') return readByKind[only].iterate(from, to);
       if ('message' in only) return readOne.iterate(packIds([only.message]), from, to);
+      if ('erasedUntil' in only)
+        return readPremature.iterate(expiryBytes(only.erasedUntil), from, to);
       if ('seqs' in only) return readAt.iterate(JSON.stringify(only.seqs), from, to);
       return readAdditions.iterate(bytesOfHex(only.additionsBy), from, to);
     };
@@ -474,6 +505,12 @@ export class LogDatabase {
       crcOfKnown(peer),
     );
   }
+}
+
+/** A record may be due a moment before it is erased. */
+function withoutExpired(row: LogRow, now: number): LogRow {
+  const isDue = row[3] === MESSAGE && dueTimeOf(row[8]) <= now;
+  return isDue ? (row.with(8, expiredForm(sha256, row[8])) as LogRow) : row;
 }
 
 /** Splits entries into runs of messages of one epoch. Any other entry is a run of its own. */

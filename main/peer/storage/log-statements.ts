@@ -4,9 +4,9 @@ import { TAPS_REMEMBERED } from '../../../shared/taps.ts';
 import { LOG_COLUMNS, storedId } from './log-row.ts';
 import { IS_FILE } from './migrations/0019-placed-files.ts';
 import { IS_NOTE } from './migrations/0008-notes.ts';
-import { IS_TOMBSTONE } from './migrations/0014-tombstones.ts';
 import { IS_REPLAYED } from './migrations/0016-replayed-records.ts';
 import { IS_ADDITION } from './migrations/0018-series.ts';
+import { EXPIRY, IS_DELETED, IS_EXPIRED } from './migrations/0020-expiries.ts';
 import { PACKED, PACKED_HASH, PackedInsert, placeholders } from './packed-insert.ts';
 import type { EntrySpan } from './write-codec.ts';
 
@@ -63,7 +63,7 @@ export function prepareLogStatements(db: SqlDatabase) {
       'control-records': select(IS_REPLAYED, 'log_acts'),
       files: select(IS_FILE, 'log_files'),
       notes: select(IS_NOTE, 'log_notes'),
-      tombstones: select(IS_TOMBSTONE, 'log_tombstones'),
+      tombstones: select(IS_DELETED, 'log_tombstones'),
       changes: select(
         "kind = 0 AND substr(body, 1, 1) IN (x'20', x'21', x'25', x'28', x'2a', x'3f', x'4e', x'5b', x'64')",
       ),
@@ -71,6 +71,7 @@ export function prepareLogStatements(db: SqlDatabase) {
         "kind = 0 AND substr(body, 1, 1) IN (x'04', x'08', x'20', x'23', x'25', x'28', x'2a')",
       ),
     },
+    readPremature: select(`${IS_EXPIRED} AND ${EXPIRY} > ?`, 'log_expired'),
     readAdditions: select(`${IS_ADDITION} AND author = ?`, 'log_edits'),
   };
 }

@@ -96,7 +96,8 @@ export interface EntryRange {
    * Selects entries; without it, all are read. `control-records` selects all for which `isReplayedRecord` holds, and `files` are the
    * records with a file. `additionsBy` selects one author's additions: edits, link previews, list options, schedules and reduced pictures.
    * `lists-and-changes` selects all lists, edits, added options, and authors' schedules and moves; it is used rarely, and has no index.
-   * Nor has `changes`, which selects all edits, reactions, moves and schedules.
+   * Nor has `changes`, which selects all edits, reactions, moves and schedules. `tombstones` are those of deleted records, and `erasedUntil`
+   * selects those of expired ones whose expiry lies after that time.
    */
   readonly only?:
     | 'voters'
@@ -108,6 +109,7 @@ export interface EntryRange {
     | 'changes'
     | { readonly additionsBy: PeerKey }
     | { readonly message: MessageId }
+    | { readonly erasedUntil: number }
     | { readonly seqs: readonly Seq[] };
   /** Limit for the framed size of the entries. At least one entry is returned regardless. */
   readonly bytesMax: number;
@@ -162,11 +164,15 @@ export interface LogStore {
   readonly erase: (deletion: Message) => void;
   /** Queues the replacement of an entry's tombstone with its record, after the deletion has proved void. The caller has verified the record. */
   readonly restore: (message: Message) => void;
+  /** Queues the erasure of some of the records that are due at this time, so few that other writes don't wait long. */
+  readonly expire: (now: number) => void;
+  /** The earliest expiry of a record that has its content; Infinity if there is none. */
+  readonly nextExpiry: () => Promise<number>;
   /** Puts entries in the place of holes, in one transaction. The caller has verified them. Resolves when they are durable. */
   readonly replace: (entries: readonly Entry[]) => Promise<void>;
   /** Returns those ids that belong to messages in the stored log. */
   readonly findIds: (ids: readonly MessageId[]) => Promise<readonly MessageId[]>;
-  /** Stored entries of the range in order, as many as fit. */
+  /** Stored entries of the range in order, as many as fit. A record that is due comes as its tombstone. */
   readonly readEntries: (range: EntryRange) => Promise<readonly Entry[]>;
   /**
    * Like `readEntries`, but as transferable bytes for another thread. `unpackEntries` (write-codec.ts) decodes them.

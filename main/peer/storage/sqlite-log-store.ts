@@ -27,6 +27,7 @@ import type {
 import type { StorageReply, StorageRequest } from './storage-messages.ts';
 import { type PackedStoredState, unpackStored } from './stored-state.ts';
 import {
+  EXPIRE,
   packErasure,
   packReplacement,
   packRestoration,
@@ -151,6 +152,18 @@ class SqliteLogStore implements LogStore {
     if (!this.#isOpen) return;
     packRestoration(this.#packer, message);
     this.write({ number: this.#lastWrite, ops: [], urgent: false });
+  }
+
+  expire(now: number): void {
+    if (!this.#isOpen) return;
+    this.#packer.u8(EXPIRE);
+    this.#packer.u53(now);
+    this.write({ number: this.#lastWrite, ops: [], urgent: false });
+  }
+
+  async nextExpiry(): Promise<number> {
+    const found = await this.#request((token) => ({ kind: 'next-expiry', token }));
+    return found.length === 0 ? Infinity : new ByteReader(found).u53();
   }
 
   async replace(entries: readonly Entry[]): Promise<void> {

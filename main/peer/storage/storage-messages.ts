@@ -19,6 +19,7 @@ export type StorageRequest =
       readonly recovery: Recovery | undefined;
     }
   | { readonly kind: 'save-recovery'; readonly token: number; readonly recovery: Recovery }
+  | { readonly kind: 'next-expiry'; readonly token: number }
   | { readonly kind: 'find-ids'; readonly token: number; readonly ids: Uint8Array }
   | { readonly kind: 'read-messages'; readonly token: number; readonly ids: Uint8Array }
   | { readonly kind: 'read-entries'; readonly token: number; readonly range: EntryRange }

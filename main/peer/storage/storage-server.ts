@@ -194,6 +194,8 @@ export class StorageServer {
       case 'save-recovery':
         this.#db.saveRecovery(request.recovery);
         return NOTHING;
+      case 'next-expiry':
+        return this.#db.nextExpiry();
       case 'find-ids':
         return this.#db.findIds(request.ids);
       case 'read-messages':

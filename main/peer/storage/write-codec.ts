@@ -34,6 +34,8 @@ export const ERASE = 8;
 export const RESTORE = 9;
 /** For `LogStore.replace`. */
 export const REPLACE = 11;
+/** For `LogStore.expire`. */
+export const EXPIRE = 12;
 
 /**
  * Locates a packed message. Layout in bytes: id 16 · flag 1 · `after` 16 or 0 · author 32 · time 8 · length 4 · body.

@@ -2,7 +2,7 @@
 import type { conversation as texts } from '../en/conversation.ts';
 import { grammarOf, sentence } from '../grammar.ts';
 
-const { and, count, fileSize, plural } = grammarOf('de');
+const { and, count, duration, fileSize, plural } = grammarOf('de');
 
 const missingNumbers =
   'Wo Nummern springen, fehlt nichts: Auch Reaktionen, Beitritte und die Buchführung der App bekommen welche.';
@@ -36,6 +36,11 @@ export const conversation = {
 
   rows: {
     erased: 'Gelöscht.',
+    expired: 'Diese Nachricht ist verschwunden.',
+    lifetime: (who: string, seconds: number) =>
+      seconds === 0
+        ? `${who} hat eingestellt, dass neue Nachrichten bleiben.`
+        : `${who} hat eingestellt, dass neue Nachrichten verschwinden. Frist: ${duration(seconds)}.`,
     erasedBy: (admin: string) => `Von ${admin} gelöscht.`,
     hidden: (by: string) => `Von ${by} ausgeblendet.`,
     unknown: 'Etwas, das nur ein neueres Lockstep zeigen kann.',

@@ -1,7 +1,7 @@
 /** Texts of the conversation: messages, their states and attachments, and the composer. */
 import { grammarOf, sentence } from '../grammar.ts';
 
-const { and, count, fileSize, plural } = grammarOf('en-GB');
+const { and, count, duration, fileSize, plural } = grammarOf('en-GB');
 
 /** Explains gaps wherever message numbers are shown. */
 const missingNumbers =
@@ -37,6 +37,11 @@ export const conversation = {
   /** System rows in the conversation. */
   rows: {
     erased: 'Deleted.',
+    expired: 'This message has disappeared.',
+    lifetime: (who: string, seconds: number) =>
+      seconds === 0
+        ? `${who} chose that new messages stay.`
+        : `${who} chose that new messages disappear after ${duration(seconds)}.`,
     erasedBy: (admin: string) => `Deleted by ${admin}.`,
     hidden: (by: string) => `Hidden by ${by}.`,
     unknown: 'Something that only a newer Lockstep can show.',

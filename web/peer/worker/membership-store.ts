@@ -158,6 +158,11 @@ function savingMembershipFirst(
       void afterSave(() => log.erase(deletion));
     },
     restore: (message) => void afterSave(() => log.restore(message)),
+    expire(now) {
+      tracker.expire(now);
+      void afterSave(() => log.expire(now));
+    },
+    nextExpiry: () => afterSave(() => log.nextExpiry()),
     replace: (entries) => afterSave(() => log.replace(entries)),
     findIds: (ids) => afterSave(() => log.findIds(ids)),
     readEntries: (range) => afterSave(() => log.readEntries(range)),

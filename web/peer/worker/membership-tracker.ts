@@ -19,6 +19,7 @@ import {
   type MessageId,
 } from '../../../shared/protocol/types.ts';
 import { erase, erasureTargetsOf } from '../../../shared/record/erasure.ts';
+import { dueTimeOf, expiredForm } from '../../../shared/record/expiry.ts';
 import { DELETION } from '../../../shared/record/record-types.ts';
 import { hasFile, recordTypeOf } from '../../../shared/record/record.ts';
 import { TAPS_REMEMBERED } from '../../../shared/taps.ts';
@@ -165,9 +166,22 @@ export class MembershipTracker {
       const body = own && erase(sha256, own.message, deletion);
       if (!body || this.#group === null) continue;
       if (!new RecordVerifier(this.#group.id).isValidDeletion(deletion)) return;
-      this.#ownMessages.set(id, { ...own, message: { ...own.message, body }, isPinned: false });
-      this.hasChanged = true;
+      this.#replaceBody(own, body);
     }
+  }
+
+  /** See `LogStore.expire`. */
+  expire(now: number): void {
+    for (const own of this.#ownMessages.values()) {
+      const { body } = own.message;
+      if (dueTimeOf(body) <= now) this.#replaceBody(own, expiredForm(sha256, body));
+    }
+  }
+
+  #replaceBody(own: OwnMessage, body: Uint8Array): void {
+    const message = { ...own.message, body };
+    this.#ownMessages.set(message.id, { ...own, message, isPinned: false });
+    this.hasChanged = true;
   }
 }
 

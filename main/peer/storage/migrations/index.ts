@@ -23,6 +23,7 @@ import { replayedRecordsMigration } from './0016-replayed-records.ts';
 import { spareEntriesMigration } from './0017-spare-entries.ts';
 import { seriesMigration } from './0018-series.ts';
 import { placedFilesMigration } from './0019-placed-files.ts';
+import { expiriesMigration } from './0020-expiries.ts';
 
 /** In order; each increments the schema version. */
 const migrations: readonly string[] = [
@@ -45,6 +46,7 @@ const migrations: readonly string[] = [
   spareEntriesMigration,
   seriesMigration,
   placedFilesMigration,
+  expiriesMigration,
 ];
 
 /** Schema versions up to this one were never released, and are not migrated. */
