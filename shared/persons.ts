@@ -24,6 +24,11 @@ export function selfMemberOf(
   return status?.members.find(({ key }) => key === status.key) ?? null;
 }
 
+/** Whether only admins let people in, and this peer's user is none. */
+export function needsAdminsYes(status: PeerStatus | null): boolean {
+  return status?.invitesRestricted === true && selfMemberOf(status)?.admin !== true;
+}
+
 interface Index {
   readonly owners: ReadonlyMap<DeviceOrPersonKey, PersonKey>;
   readonly devices: ReadonlyMap<PersonKey, readonly MemberDevice[]>;

@@ -53,6 +53,7 @@ export const TERMINAL_COMMANDS = [
   '/reopen-topic',
   '/reply',
   '/restrict-info',
+  '/restrict-invites',
   '/result',
   '/retire',
   '/revoke',

@@ -124,6 +124,7 @@ const ROWS: readonly Row[] = [
   row(() => ({ cmd: 'picture', file: null })),
   row(() => ({ cmd: 'group-picture', file: null })),
   row(({ n }) => ({ cmd: 'restrict-info', on: on(n) }), { isByAdmin: true }),
+  row(({ n }) => ({ cmd: 'restrict-invites', on: on(n) }), { isByAdmin: true }),
   row(({ member, n }) => ({ cmd: 'admin', member, on: on(n) }), { isByAdmin: true }),
   row(() => ({ cmd: 'invite' }), { isByAdmin: true }),
   row(() => ({ cmd: 'link-device' }), { isByAdmin: true }),

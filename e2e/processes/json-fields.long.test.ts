@@ -84,6 +84,7 @@ async function writeRecords(peer: PeerProcess): Promise<string> {
     { cmd: 'react', message, emoji: '👍' },
     { cmd: 'move', message, topic: null },
     { cmd: 'restrict-info' },
+    { cmd: 'restrict-invites' },
     { cmd: 'pin', message },
     { cmd: 'hide', message },
     { cmd: 'delete', message },

@@ -12,6 +12,7 @@ import {
 import { badCommand } from '../peer/command-errors.ts';
 import type { AnnouncedFork, PeerEvent } from '../peer/peer-event.ts';
 import type { Entry } from '../../shared/protocol/types.ts';
+import { needsAdminsYes } from '../../shared/persons.ts';
 import type { PeerStatus } from '../../shared/status/peer.ts';
 import type { Logger } from '../util/logger.ts';
 import { forkRequestOf } from '../peer/data-folder/fork.ts';
@@ -85,8 +86,10 @@ export class HeadlessPeer {
       audienceOf: () => (this.#deps.takesRequests === true ? 'local' : 'nobody'),
       inviteTo: () => Promise.resolve(this.#peer?.membership.requestedLink() ?? null),
       onAdded: (request) => this.#interface?.showInviteRequest({ kind: 'asks', request }),
-      onRemoved: (request, outcome) =>
-        this.#interface?.showInviteRequest({ kind: 'ask-ended', request, outcome }),
+      onRemoved: (request, outcome) => {
+        const needsAdmin = needsAdminsYes(this.#peer?.status() ?? null);
+        this.#interface?.showInviteRequest({ kind: 'ask-ended', request, outcome, needsAdmin });
+      },
     },
     () => performance.now(),
   );

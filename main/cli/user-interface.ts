@@ -47,8 +47,10 @@ export type InviteRequestEvent =
       readonly kind: 'ask-ended';
       readonly request: InviteRequest<null>;
       readonly outcome: InviteRequestOutcome;
+      /** A yes only passes the request on to the admins. */
+      readonly needsAdmin: boolean;
     }
-  /** A member has recorded this peer's request with an approval invite. */
+  /** A member has recorded this peer's request with an invite that only asks. */
   | { readonly kind: 'applied' }
   | { readonly kind: 'applicant'; readonly applicant: Applicant }
   | {

@@ -200,6 +200,8 @@ export function payloadFields(payload: Payload): {
       return { mailbox: 'file-servers', servers: payload.servers };
     case 'reach':
       return { reach: payload.isAnywhere ? 'anywhere' : 'local' };
+    case 'invite-restriction':
+      return { restrictsInvites: payload.isOn };
     case 'lifetime':
       return { disappear: payload.seconds };
     case 'blob-pointer':

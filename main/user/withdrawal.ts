@@ -19,7 +19,8 @@ export interface WithdrawalDeps {
 /** Whether a member may have the join's request, or may still find it in the mailbox. */
 export function hasOpenRequest(phase: GroupPhase): boolean {
   if (phase.kind !== 'joining' || isAnswered(phase)) return false;
-  return phase.mail !== undefined || phase.invited?.asks === true;
+  const hasAskedByLink = phase.invited !== undefined && phase.approval === 'recorded';
+  return phase.mail !== undefined || phase.invited?.asks === true || hasAskedByLink;
 }
 
 /** A member confirms a withdrawal as `ended`, and so does the mailbox once the relays have it and no welcome. */

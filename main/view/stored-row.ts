@@ -85,6 +85,7 @@ const KINDS = [
   'reach',
   'call',
   'hole',
+  'invite-restriction',
   'lifetime',
 ] as const satisfies readonly Row['kind'][];
 

@@ -107,11 +107,21 @@ export function commandsFor(
 ): readonly Extract<PaletteItem, { readonly kind: 'command' }>[] {
   return UI_COMMANDS.filter((command) => command !== 'palette' && isCommandEnabled(state, command))
     .map((command) => ({ kind: 'command', label: t.commands[command], command }) as const)
-    .filter((item) => nameMatches(item.label, query) || isSlashCommandFor(item.command, query))
+    .filter(
+      ({ command, label }) =>
+        nameMatches(label, query) ||
+        hasKeyword(command, query) ||
+        isSlashCommandFor(command, query),
+    )
     .toSorted(
       (a, b) =>
         Number(isSlashCommandFor(b.command, query)) - Number(isSlashCommandFor(a.command, query)),
     );
+}
+
+function hasKeyword(command: UiCommand, query: string): boolean {
+  const keywords: Partial<Record<UiCommand, string>> = t.palette.keywords;
+  return nameMatches(keywords[command] ?? '', query);
 }
 
 /** Slash commands such as `/poll` match in every language. */

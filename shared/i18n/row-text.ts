@@ -150,6 +150,8 @@ export function rowAsText(
       return t.reach.row[row.isAnywhere ? 'anywhere' : 'local'](nameOf(row.author));
     case 'mailbox':
       return t.mailbox.row[row.isOn ? 'on' : 'off'](nameOf(row.author));
+    case 'invite-restriction':
+      return t.groupInfo.rows[row.isOn ? 'restrictInvites' : 'openInvites'](nameOf(row.author));
     case 'group-info':
       return describeInfoChange(row.change, nameOf(row.author));
     case 'group-name':

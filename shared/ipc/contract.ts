@@ -174,6 +174,8 @@ export interface GroupCard extends Blocks {
   readonly knownUninformed?: readonly PeerKey[];
   /** See `PeerStatus.applicants`. */
   readonly applicants?: readonly Applicant[];
+  /** Only admins let people in, and the user is none. */
+  readonly needsAdminsYes?: true;
   /** The people whom the user's invites have turned away, until the user dismisses them; absent if there is none. */
   readonly turnedAway?: readonly TurnedAway[];
   /**

@@ -628,6 +628,8 @@ export const MEMBERSHIP_REQUESTS = {
   setAdmin: groupRequest('awaited', { who: key, isAdmin: v.boolean() }, orError<MessageId>),
   /** Allows or forbids browser members (learners). Admins only. */
   allowBrowsers: groupRequest('awaited', { isAllowed: v.boolean() }, orError<MessageId>),
+  /** Leaves it to admins to let people in, or to every member again. Admins only. */
+  restrictInvites: groupRequest('journalled', { isOn: v.boolean() }, orError<MessageId>),
 };
 
 const keys = v.pipe(v.array(key), v.maxLength(10_000), v.readonly());

@@ -39,7 +39,7 @@ export interface Admission {
 
 /** An invite as its maker records it. */
 export type RecordedInvite = Omit<Invite, 'maker'> & {
-  /** Random bytes from which the maker derives the invite's private key: see `keys/invite.ts`. */
+  /** Random bytes from which the maker derives the invite's private key: see `keys/invite.ts`. All zero if the key can't be derived. */
   readonly nonce: Uint8Array;
   /** The private key of `approvalBox`. The log has it, and the link doesn't, so one holder can't read another's request. */
   readonly approvalSecret?: Uint8Array;

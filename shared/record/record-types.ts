@@ -673,6 +673,12 @@ export const APPROVAL_ANSWER = define(109, 'custom', {
   traits: ['membership'],
   layout: struct({ invite: inviteKey, applicant: peerKey, isAdmitted: flag }),
 });
+/** An admin says whether only admins let people in (roster/roster-state.ts). */
+export const INVITE_RESTRICTION = define(113, 'admin', {
+  traits: ['membership', 'catch-up', 'welcome'],
+  layout: struct({ isOn: flag }),
+  kind: 'invite-restriction',
+});
 /** How a call went (shared/calls/call-summary.ts). Several devices may write it for one call, and the first record counts. */
 export const CALL = define(118, 'member', {
   traits: ['bookkeeping'],

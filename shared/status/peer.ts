@@ -107,11 +107,13 @@ export interface PeerStatus extends ReplicaStatus, GroupInfoView {
   readonly lifetime?: number;
   /** An admin has forbidden learners. */
   readonly browsersForbidden?: true;
+  /** Only admins let people in. */
+  readonly invitesRestricted?: true;
   /** The peers whom this user's invites have turned away since this peer's start; absent if there is none. */
   readonly turnedAway?: readonly TurnedAway[];
   /** Those who wait for an answer that this user may give, the oldest first; absent if there is none. */
   readonly applicants?: readonly Applicant[];
-  /** While this peer joins with an approval invite, once a member has replied. */
+  /** While this peer joins with an invite that only asks, once a member has replied. */
   readonly approval?: OwnApproval;
   readonly natTraversal: NatTraversalState;
   /** The devices that the user has removed or retired, while no relay and no other device knows of that. */

@@ -233,6 +233,7 @@ const BY_ADMINS: ReadonlySet<Payload['kind']> = new Set([
   'appointment',
   'file-servers',
   'hiding',
+  'invite-restriction',
   'lifetime',
   'mailbox',
   'reach',

@@ -57,6 +57,8 @@ export interface FoldState {
   readonly hasMailbox?: boolean;
   /** Only admins may change the group info. Absent until an admin first sets this. */
   readonly isInfoRestricted?: boolean;
+  /** Only admins let people in. Absent until an admin first sets this. */
+  readonly areInvitesRestricted?: boolean;
   /** By key: each person who was ever admitted or has set a name, and each device that was a voter. */
   readonly people: Readonly<Record<string, KnownPerson>>;
   /** Null in a view that starts mid-log, which can't determine who is new. */
@@ -238,6 +240,10 @@ function foldMessage(
     case 'lifetime':
       if (payload.seconds === (state.lifetime ?? 0)) return null;
       state.lifetime = payload.seconds;
+      return addRow(state, entry, payload);
+    case 'invite-restriction':
+      if (payload.isOn === (state.areInvitesRestricted ?? false)) return null;
+      state.areInvitesRestricted = payload.isOn;
       return addRow(state, entry, payload);
     case 'group-info':
       return foldInfo(state, entry, payload, members);

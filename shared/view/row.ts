@@ -91,7 +91,8 @@ export type Row = RowBase & RowContent;
 /** The content of a row: a message, or a change in the group. */
 export type RowContent =
   | MessageRowContent
-  | PayloadOfKind<'call' | 'departure' | 'group-info' | 'group-name' | 'lifetime' | 'seat-notice'>
+  | PayloadOfKind<'call' | 'departure' | 'group-info' | 'group-name' | 'seat-notice'>
+  | PayloadOfKind<'invite-restriction' | 'lifetime'>
   /** The author made this person an admin. */
   | { readonly kind: 'appointment'; readonly who: PersonKey }
   /** With `replacedBy`, the author has confirmed that the removed member has joined again as that person; with `isInherited`, that person has their seats. */

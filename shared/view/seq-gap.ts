@@ -68,6 +68,7 @@ const CAUSES: Readonly<Record<Payload['kind'], SeqGapCause>> = {
   'file-servers': 'other',
   'blob-pointer': 'other',
   browsers: 'other',
+  'invite-restriction': 'other',
 };
 
 /** The number of entries per cause, in order of first occurrence. */

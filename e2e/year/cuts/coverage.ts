@@ -67,6 +67,7 @@ export const COVERAGE: Readonly<Record<Exclude<RequestName, NameWith<'transient'
   setProfilePicture: cutBy('profile-picture'),
   setAdmin: cutBy('make-admin'),
   allowBrowsers: cutBy('forbid-browsers'),
+  restrictInvites: cutBy('restrict-invites'),
   confirmMembers: exempt('the question stays until the corrections and the answer are stored'),
   acceptMembers: exempt('the question stays until the answer is stored'),
   removeMember: cutBy('remove'),

@@ -77,6 +77,7 @@ function factsOfGroup(card: GroupCard, screen: ChatState): Facts {
     card.picture !== undefined && 'a picture',
     status.infoRestricted && 'only admins describe it',
     status.browsersForbidden && 'no browsers',
+    status.invitesRestricted && 'only admins let people in',
     card.clubMove !== undefined && card.clubMove !== 'possible' && `the move is ${card.clubMove}`,
   ];
 }

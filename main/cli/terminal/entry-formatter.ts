@@ -248,6 +248,8 @@ export class EntryFormatter {
         return payload.isLearner ? ' recorded a member without a vote' : ' asks for a vote';
       case 'browsers':
         return payload.isAllowed ? ' allowed browsers' : ' forbade browsers';
+      case 'invite-restriction':
+        return ` left it to ${payload.isOn ? 'admins' : 'all members'} to let people in`;
       case 'blob-pointer':
         return ' left a file on the file servers';
       case 'checkpoint':

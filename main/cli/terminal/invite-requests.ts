@@ -22,6 +22,8 @@ export function inviteRequestLine(event: InviteRequestEvent): string {
       : describe(event.request);
   if (event.kind === 'asks')
     return `-- ${who} asks to join; if their screen shows that number: /admit, or else /decline`;
+  if (event.kind === 'ask-ended' && event.outcome === 'admitted' && event.needsAdmin)
+    return `-- ${who} is passed on to the admins, one of whom has to say yes`;
   if (event.outcome === 'admitted') return `-- ${who} is let in`;
   return event.outcome === 'declined' ? `-- ${who} is declined` : `-- ${who} no longer asks`;
 }

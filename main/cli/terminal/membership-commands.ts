@@ -8,7 +8,13 @@ import {
   type MemberDevice,
   type MemberPerson,
 } from '../../../shared/model.ts';
-import { devicesOf, personKeyOf, personsOf, selfMemberOf } from '../../../shared/persons.ts';
+import {
+  devicesOf,
+  needsAdminsYes,
+  personKeyOf,
+  personsOf,
+  selfMemberOf,
+} from '../../../shared/persons.ts';
 import { isLoopbackHost, parseAddressList } from '../../util/addresses.ts';
 import { parseInvite } from '../../peer/keys/invite.ts';
 import { clubUrlOf } from '../invite-url.ts';
@@ -26,6 +32,7 @@ export const MEMBERSHIP_HELP = `  /invite [N [HOURS]]  a secret link with which 
   /code              a code to read out; one person can join with it within ten minutes
   /invites           all invites, and how many have used them
   /revoke N          takes back invite N of that list
+  /restrict-invites on|off  whether only admins let people in
   /compare           a code of the whole group; compare it to be sure of everybody's keys
   /remove NAME       removes a member, if you are an admin, and ends all open invites
   /admin NAME        makes a member an admin; /unadmin takes that back
@@ -39,7 +46,8 @@ export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
     if (!made.ok) return [errorLine(made.error)];
     const { address, code } = made.value;
     const [best = address] = seedAddresses(address);
-    return [printable(`-- for one person, within ten minutes: --seed ${best} --code ${code}`)];
+    const whom = needsAdminsYes(peer.status()) ? 'one person to ask the admins' : 'one person';
+    return [printable(`-- for ${whom}, within ten minutes: --seed ${best} --code ${code}`)];
   },
   '/invites': listInvites,
   '/compare': (peer) => {
@@ -63,6 +71,10 @@ export const MEMBERSHIP_COMMANDS: SlashCommandTable = {
     const revoked = membership.revokeInvite({ inviteKey: chosen.key });
     return report(revoked, 'that invite lets nobody in any more');
   },
+  '/restrict-invites': ({ membership }, argument) =>
+    argument === 'on' || argument === 'off'
+      ? report(membership.restrictInvites({ isOn: argument === 'on' }))
+      : usageError('/restrict-invites takes on or off'),
   '/confirm': confirmCommand,
   '/remove': changeMember,
   '/admin': changeMember,

@@ -369,7 +369,7 @@ export class GroupOpener implements OpenerState {
   #awaitsAnswer(): boolean {
     const { isLeaving, ref, settingsStore } = this.#context;
     const join = settingsStore.join(ref);
-    return isLeaving || (join !== null && leavesRequest(joinTargetOf(join)));
+    return isLeaving || (join !== null && (join.hasAsked ?? leavesRequest(joinTargetOf(join))));
   }
 
   #onPeerEvent(attempt: OpeningAttempt, event: PeerEvent): void {
@@ -412,9 +412,14 @@ export class GroupOpener implements OpenerState {
     if (peerHandle !== null) this.guard(() => this.#load(attempt, peerHandle, ready));
   }
 
-  #showJoinProgress({ joinProgress, stage }: OpeningAttempt, status: PeerStatus): void {
+  #showJoinProgress({ joinProgress, params, stage }: OpeningAttempt, status: PeerStatus): void {
     const isWaiting = stage === 'seeking-group' && this.#phase.kind === 'joining';
-    if (isWaiting && joinProgress.applyStatus(status)) this.#setPhase(joinProgress.phase);
+    if (!isWaiting || !joinProgress.applyStatus(status)) return;
+    const { ref, settingsStore } = this.#context;
+    const join = status.approval === 'recorded' ? settingsStore.join(ref) : null;
+    if (join !== null && join.hasAsked !== true)
+      settingsStore.saveJoin({ ...join, hasAsked: true, pickedId: params.profile.id });
+    this.#setPhase(joinProgress.phase);
   }
 
   #onClosed(attempt: OpeningAttempt): void {

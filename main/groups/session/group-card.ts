@@ -14,7 +14,12 @@ import { isShown } from '../../../shared/view/concealment.ts';
 import { withLabels } from '../../../shared/mentions.ts';
 import { isMutedForNow } from '../../../shared/mute.ts';
 import { windowNamesOf } from '../../../shared/names.ts';
-import { personKeyOf, retirementOf, selfMemberOf } from '../../../shared/persons.ts';
+import {
+  needsAdminsYes,
+  personKeyOf,
+  retirementOf,
+  selfMemberOf,
+} from '../../../shared/persons.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { JoinTarget } from '../opener/join-target.ts';
 import type { MessageSummary } from '../conversation/conversation.ts';
@@ -105,6 +110,7 @@ export function groupCardOf(
     ...(current?.awaitsConsent && { awaitsConsent: true }),
     ...(settings?.knownUninformed && { knownUninformed: settings.knownUninformed }),
     ...(phase.kind === 'open' && status?.applicants && { applicants: status.applicants }),
+    ...(needsAdminsYes(status) && { needsAdminsYes: true }),
     ...(turnedAway.length > 0 && { turnedAway }),
     ...(source.canUseMailbox && {
       mailbox: settings?.isMailboxDecided === true ? 'decided' : 'undecided',

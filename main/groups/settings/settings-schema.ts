@@ -271,6 +271,8 @@ export const joinSchema = v.object({
   code: v.nullable(v.string()),
   /** The id that the app picked, if `id` is null. A request in the mailbox names it. */
   pickedId: v.optional(membershipSchema.entries.id),
+  /** A member has recorded a request for this join, so its key must outlast a quit. */
+  hasAsked: v.optional(v.literal(true)),
   /** Only for a direct chat. */
   colours: membershipSchema.entries.colours,
   replacement: membershipSchema.entries.replacement,

@@ -222,6 +222,7 @@ export function fakeMembership(link: () => string): Peer['membership'] {
     removeMember: async () => done,
     setAdmin: async () => done,
     allowBrowsers: async () => done,
+    restrictInvites: async () => done,
     safetyNumber: () => ({ digits: ['12345'], words: ['lake'], place: 1 }),
   };
 }

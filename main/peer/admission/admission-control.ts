@@ -8,13 +8,14 @@ import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
 import type { InviteKey, PeerKey, Seq } from '../../../shared/model.ts';
 import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import { bytesEqual, type Message } from '../../../shared/protocol/types.ts';
+import { INVITE_NONCE_BYTES } from '../../../shared/record/layouts/members.ts';
 import {
   type Admission,
   admissionTypeOf,
   verifyHolder,
 } from '../../../shared/record/membership.ts';
 import { payloadOf } from '../../../shared/record/payload.ts';
-import { LEARNER } from '../../../shared/record/record-types.ts';
+import { INVITE, LEARNER } from '../../../shared/record/record-types.ts';
 import { isAdmission } from '../../../shared/record/record.ts';
 import type { Application } from '../../../shared/application.ts';
 import type { RecordType } from '../../../shared/record/declaration.ts';
@@ -80,10 +81,11 @@ export interface ReceivedApplication {
 export type ReceivedWithdrawal = Omit<Withdrawal, 'kind'>;
 
 export interface AdmissionDeps {
-  /** Takes the signed withdrawal of a request with an approval invite that the applicant holds. */
+  /** Takes the signed withdrawal of a request with an invite that only asks, and that the applicant holds. */
   readonly onWithdrawal: (received: ReceivedWithdrawal) => Promise<ApprovalVerdict>;
-  /** Takes a request with an approval invite that is open, and that the applicant holds. */
+  /** Takes a request with an open invite that only asks, and that the applicant holds. */
   readonly onApplication: (received: ReceivedApplication) => Promise<ApprovalVerdict>;
+  readonly self: PeerKey;
   readonly roster: ReadonlyRoster;
   readonly protocol: number;
   /** See `MissingRecords`. */
@@ -131,7 +133,10 @@ export class AdmissionControl {
   /** The keys accepted in a KNOCK: the group id, open join codes, and the ids before forks. */
   knockKeys(): readonly Uint8Array[] {
     const former = this.#group.roots.fork?.former ?? [];
-    return [this.#group.id, ...this.joinCodes.knockKeys(), ...former.map(({ id }) => id)];
+    const codes = this.joinCodes.knockKeys(
+      (key) => this.#roster.invites.get(key)?.madeAt !== undefined,
+    );
+    return [this.#group.id, ...codes, ...former.map(({ id }) => id)];
   }
 
   /** A member's proof of membership; null while its admission is unknown here. */
@@ -166,11 +171,10 @@ export class AdmissionControl {
     // A peer that was admitted before it withdrew is let in, so that it can delete its greetings and depart.
     if (credentials.kind === 'withdrawn')
       return this.#roster.isAuthorised(key) ? null : this.#refusalForWithdrawal(key, credentials);
-    const isApplicant = credentials.kind === 'invited' && credentials.admission.invite.approvalBox;
-    if (isApplicant && !this.#roster.isAuthorised(key))
-      return this.#refusalForApplicant(remote, credentials);
     if (credentials.kind !== 'member') {
       const admission = this.#admissionOf(remote);
+      if (admission !== null && this.#isApplication(admission))
+        return this.#refusalForApplicant(remote, admission);
       const isOtherProtocol = remote.protocol !== this.#deps.protocol;
       // Don't write the admission of a peer that is about to be refused: it needs its invite to return with another id, or after an update.
       const mustReturn =
@@ -198,27 +202,49 @@ export class AdmissionControl {
       : this.#authoriseUnconfirmed(remote, credentials.seq, inviteChain);
   }
 
+  /** Whether the joining peer can only ask, or is to be told that asking with its direct invite has ended. */
+  #isApplication(admission: Admission): boolean {
+    const { invite, joiner: applicant } = admission;
+    if (this.#roster.isAuthorised(applicant)) return false;
+    if (invite.approvalBox !== undefined) return true;
+    const problem = this.#roster.unverifiedAdmissionProblem(admission, wallNow());
+    const hasAsked = this.#roster.approvals.has(approvalKeyOf({ invite: invite.key, applicant }));
+    // No evidence can show a use that an answer has made, and without evidence the joining peer believes no INVITE_USED.
+    const isUsedByAnswers =
+      problem === 'used' &&
+      (this.#roster.invites.get(invite.key)?.used ?? 0) >
+        this.#roster.admissionsWith(invite.key).length;
+    return problem === 'needs-admin' || isUsedByAnswers || (problem !== null && hasAsked);
+  }
+
   /** Has the request recorded. The connection is refused in any case, before this peer has identified itself. */
   async #refusalForApplicant(
-    { features = 0, peer: { id, key, name } }: AuthenticatedPeer,
-    { admission, firstMessage = '' }: Extract<Credentials, { kind: 'invited' }>,
+    { credentials, features = 0, peer: { id, key, name } }: AuthenticatedPeer,
+    admission: Admission,
   ): Promise<Refusal> {
     const invite = admission.invite.key;
-    if (admission.joiner !== key || !verifyHolder(admission, verifySignature)) return NOT_INVITED;
+    if (!verifyHolder(admission, verifySignature)) return NOT_INVITED;
     const isRecorded = this.#roster.approvals.has(approvalKeyOf({ invite, applicant: key }));
     const at = wallNow() - (isRecorded ? INVITE_GRACE_MS : 0);
     const problem = this.#roster.unverifiedAdmissionProblem(admission, at);
-    if (problem !== null) {
+    if (problem !== null && problem !== 'needs-admin') {
       this.#deps.onTurnedAway(admission, name, this.#deps.protocol);
       // No evidence: it would end the applicant's attempt for good, although a yes may have crossed the revocation.
       return problem === 'unknown' ? this.#refusalWithoutEvidence(problem) : ASKING_ENDED;
     }
-    if (!this.#roster.invites.has(invite)) return WAIT;
+    // A request needs its invite's record. A code, a requested link and a local invite have none, so their maker writes it now.
+    if (!this.#roster.invites.has(invite)) {
+      const isCode = credentials.kind === 'join-code';
+      if (admission.invite.maker !== this.#deps.self || admission.invite.approvalBox) return WAIT;
+      if (!isCode && this.#mayBeRevoked(admission.invite)) return NOT_INVITED;
+      const recorded = { ...admission.invite, nonce: new Uint8Array(INVITE_NONCE_BYTES) };
+      if (!(await this.#deps.writeRecord(INVITE, recorded))) return WAIT;
+    }
     const member = { id, key, name, address: '' };
     const application = {
       member,
       isLearner: hasLearnerFlag(features),
-      firstMessage,
+      firstMessage: (credentials.kind === 'invited' ? credentials.firstMessage : '') ?? '',
       greetings: [],
     };
     return APPROVAL_REFUSALS[
@@ -226,13 +252,15 @@ export class AdmissionControl {
     ];
   }
 
-  /** A request with any other than an approval invite waits only in the mailbox, and is withdrawn there. */
+  /** A request with an invite that admits waits only in the mailbox, and is withdrawn there. */
   async #refusalForWithdrawal(
     applicant: PeerKey,
     { admission, signature }: Extract<Credentials, { kind: 'withdrawn' }>,
   ): Promise<Refusal> {
     const withdrawal = { invite: admission.invite.key, applicant, signature };
-    if (this.#roster.invites.get(withdrawal.invite)?.approvalBox === undefined) return WAIT;
+    const invite = this.#roster.invites.get(withdrawal.invite);
+    const hasAsked = this.#roster.approvals.has(approvalKeyOf(withdrawal));
+    if (invite === undefined || !(hasAsked || this.#roster.onlyAsks(invite))) return WAIT;
     const isGenuine =
       admission.joiner === applicant &&
       verifyHolder(admission, verifySignature) &&
@@ -240,7 +268,7 @@ export class AdmissionControl {
     if (!isGenuine) return NOT_INVITED;
     // The requests of an ended invite have ended with it, and its holders may add nothing to the log.
     const problem = this.#roster.unverifiedAdmissionProblem(admission, wallNow() - INVITE_GRACE_MS);
-    return problem === null
+    return problem === null || problem === 'needs-admin'
       ? APPROVAL_REFUSALS[await this.#deps.onWithdrawal(withdrawal)]
       : ASKING_ENDED;
   }
@@ -285,6 +313,10 @@ export class AdmissionControl {
     if (problem === 'expired' && this.#deps.hasQuorum()) return WAIT;
     if (problem !== null) return this.#refusalWithoutEvidence(problem);
     if (!isVouchedFor && this.#mayBeRevoked(first.invite)) return WAIT;
+    // The chain may pass through an admin's further devices, but this peer knows of no other person in it as an admin.
+    const people = inviteChain.filter(({ invite }) => invite.device === undefined).length;
+    const peopleMax = this.#roster.mayLetIn(first.invite.maker) ? 1 : 0;
+    if (this.#roster.areInvitesRestricted && people > peopleMax) return WAIT;
     return this.#isValidChainTo(device, inviteChain) ? null : NOT_INVITED;
   }
 
@@ -421,7 +453,9 @@ export class AdmissionControl {
     )
       return null;
     const problem = this.#roster.finalAdmissionProblem(payload, sentAt);
-    return { who: payload.joiner, refusal: this.#refusalWithEvidence(problem, payload) };
+    const refusal =
+      problem === 'needs-admin' ? REFUSALS[problem] : this.#refusalWithEvidence(problem, payload);
+    return { who: payload.joiner, refusal };
   }
 
   /** Concurrent connections of one joining peer share one decision. */
@@ -501,10 +535,11 @@ export class AdmissionControl {
     return { ...refusal, ...(evidence.length <= EVIDENCE_BYTES_MAX && { evidence }) };
   }
 
-  /** The refusal without evidence. If the invite's maker is unknown and this peer may be behind, the joining peer is told to retry. */
+  /** The refusal without evidence. If the invite's maker is unknown or no admin, and this peer may be behind, the joining peer is told to retry. */
   #refusalWithoutEvidence(problem: AdmissionProblem): Refusal {
     const isUpToDate = this.#deps.hasQuorum() && !this.#deps.isCatchingUp();
-    return problem === 'unknown' && !isUpToDate ? WAIT : REFUSALS[problem];
+    const mayBeOutdated = problem === 'unknown' || problem === 'needs-admin';
+    return mayBeOutdated && !isUpToDate ? WAIT : REFUSALS[problem];
   }
 
   /** Resolves once the peer's admission record is committed, or after {@link COMMIT_TIMEOUT_MS}. */

@@ -62,6 +62,7 @@ export const REFUSALS: Readonly<Record<AdmissionProblem, Refusal>> = {
   expired: { code: 'INVITE_EXPIRED', message: 'the invite has expired' },
   revoked: { code: 'INVITE_REVOKED', message: 'the invite was revoked' },
   used: { code: 'INVITE_USED', message: 'the invite has reached its use limit' },
+  'needs-admin': { code: 'NOT_INVITED', message: 'only admins let people in' },
   removed: { code: 'REMOVED', message: 'an admin has removed this peer' },
 };
 

@@ -1,5 +1,6 @@
 /** The join codes that this peer has issued. They are kept only in memory, so they end with the process. */
-import type { JoinCode } from '../../../shared/model.ts';
+import { INVITE_GRACE_MS } from '../../../shared/invites/grace.ts';
+import type { InviteKey, JoinCode } from '../../../shared/model.ts';
 import { bytesEqual } from '../../../shared/protocol/types.ts';
 import { type Invite, inviteSignedBytes } from '../../../shared/record/membership.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -34,9 +35,11 @@ export class JoinCodeIssuer {
     return { key: terms.key, code, until: terms.until };
   }
 
-  /** Forgets the expired codes, and returns the KNOCK keys of the others. */
-  knockKeys(): readonly Uint8Array[] {
-    this.#codes = this.#codes.filter(({ invite }) => invite.until > wallNow());
+  /** Forgets the expired codes, and returns the KNOCK keys of the others. A code with which a guest has asked stays for as long as that request. */
+  knockKeys(isAskedWith: (key: InviteKey) => boolean): readonly Uint8Array[] {
+    this.#codes = this.#codes.filter(
+      ({ invite }) => invite.until + (isAskedWith(invite.key) ? INVITE_GRACE_MS : 0) > wallNow(),
+    );
     return this.#codes.map(({ knock }) => knock);
   }
 

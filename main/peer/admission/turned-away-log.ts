@@ -47,8 +47,9 @@ export class TurnedAwayLog {
     if (!this.#isOwnInvitation(roster, admission)) return;
     if (isAnswered(roster, admission.invite.key, admission.joiner)) return;
     const problem = roster.unverifiedAdmissionProblem(admission, wallNow());
-    if (problem !== null && problem !== 'used' && problem !== 'expired') return;
-    const why = problem ?? this.#obstacleFor(protocol);
+    const hasEnded = problem === 'used' || problem === 'expired';
+    if (problem !== null && problem !== 'needs-admin' && !hasEnded) return;
+    const why = hasEnded ? problem : this.#obstacleFor(protocol);
     if (why === null) return;
     const guest: TurnedAway = { invite: admission.invite.key, why, who: admission.joiner, name };
     // Verify the signatures now: admission control checks the terms first, so a refusal does not prove that the peer holds the link.

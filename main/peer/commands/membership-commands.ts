@@ -27,6 +27,7 @@ import {
   BROWSER_POLICY,
   INHERITANCE,
   INVITE,
+  INVITE_RESTRICTION,
   REMOVAL,
   REPLACEMENT,
   REVOCATION,
@@ -124,7 +125,8 @@ export class MembershipCommands {
     const { clockMonitor, group, identity, outbox } = this.#deps;
     if (group.roster.direct) return DIRECT_CHAT_REJECTION;
     if (this.#deps.missingRecords.areRightsUnknown) return MEMBERS_UNCONFIRMED;
-    const { asks = false, until, uses } = terms;
+    const { until, uses } = terms;
+    const asks = terms.asks === true || !group.roster.mayLetIn(group.self);
     const approvalKeys = asks ? await createApprovalKeys() : {};
     const invite = { ...createInvite(identity, { until, uses, ...approvalKeys }), ...approvalKeys };
     return ok(async () => {
@@ -291,6 +293,14 @@ export class MembershipCommands {
       );
     }
     return outbox.send(BROWSER_POLICY, policy);
+  }
+
+  /** Leaves it to admins to let people in, or to every member again; for admins. */
+  async restrictInvites({ isOn, tap }: { readonly isOn: boolean } & Tapped): Promise<SendOutcome> {
+    const { group, outbox } = this.#deps;
+    if (group.roster.direct) return DIRECT_CHAT_REJECTION;
+    if (!group.isAdmin) return onlyAdminsCan('say who lets people in');
+    return outbox.send(INVITE_RESTRICTION, { isOn }, tap);
   }
 
   /** The safety number that members compare to verify each other's keys. */

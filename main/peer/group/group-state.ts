@@ -291,6 +291,7 @@ export class GroupState {
     const checks = { hasValidSignature: this.hasValidSignature, verify: verifySignature };
     this.#roster = new Roster(roots.founder, checks, forkPointsOf(roots), isDirectChatRoots(roots));
     const admissionControl = new AdmissionControl(group, {
+      self: this.self,
       roster: this.#roster,
       areRightsUnknown: () => this.#deps.missingRecords.areRightsUnknown,
       mayHideRevokedInvite: () => this.#deps.missingRecords.isUnrecordedInviteRevoked === 'unknown',

@@ -95,6 +95,7 @@ export class StatusReporter {
       ...(direct && founder && { direct: { founder: personKeyFrom(founder), to: direct.name } }),
       ...(!direct && roots && isDirectChatRoots(roots) && { awaitsChatTerms: true }),
       ...(group.learners.areBrowsersForbidden && { browsersForbidden: true }),
+      ...(group.roster.areInvitesRestricted && { invitesRestricted: true }),
       ...(group.turnedAway.all.length > 0 && { turnedAway: group.turnedAway.all }),
       natTraversal: network.natTraversal,
       indirectConnections: network.connections?.indirectConnections() ?? [],

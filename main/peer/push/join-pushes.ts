@@ -49,9 +49,9 @@ export function createJoinPushes({
 
   /**
    * The recipients of join pushes, one device per person: the inviter first, then the most recently active members whose level is `all`,
-   * since any member can admit. For an approval invite only those who may answer. Activity is rounded to days, because each change of the list costs a post.
+   * since any member can admit. For an invite that only asks, only those who may answer. Activity is rounded to days, because each change of the list costs a post.
    */
-  function addressees({ approvalBox, key }: Invite): readonly Addressee[] {
+  function addressees(invite: Invite): readonly Addressee[] {
     // A direct chat needs no join push: its acceptance is notified by a separate push (`notifyDirect`).
     if (group.roster.direct) return [];
     const dayOf = (device: PeerKey): number =>
@@ -61,7 +61,7 @@ export function createJoinPushes({
       (a, b) => hasJoined(b) - hasJoined(a) || dayOf(b) - dayOf(a),
     );
     const names = windowNamesOf(status.current().members);
-    const answerers = approvalBox === undefined ? null : group.roster.answerersOf(key);
+    const answerers = group.roster.onlyAsks(invite) ? group.roster.answerersOf(invite.key) : null;
     const phones = [
       ...[group.self, ...group.devicesOf(group.self)].flatMap(recipientIfSubscribed),
       ...others

@@ -35,6 +35,7 @@ const SCOPES = new Map<unknown, Scope>([
     types.MEMBER_PICTURE,
     types.FILE_SERVERS,
     types.REACH,
+    types.INVITE_RESTRICTION,
     types.LIFETIME,
   ].map((type) => [type, 'control'] as const),
   ...[

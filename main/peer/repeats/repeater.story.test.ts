@@ -41,6 +41,7 @@ test('the later decision of each kind is repeated once, also by an app that was 
       () => peer.info.pinMessage({ message, isOn: isNew }),
       () => peer.membership.setAdmin({ who, isAdmin: !isNew }),
       () => peer.membership.allowBrowsers({ isAllowed: !isNew }),
+      () => peer.membership.restrictInvites({ isOn: isNew }),
       () => peer.messages.editMessage({ message, text: word }),
       () => peer.messages.react({ message, emoji: '👍', isOn: isNew }),
       () => peer.messages.hideMessage({ message: his, isHidden: isNew }),
@@ -68,6 +69,7 @@ test('the later decision of each kind is repeated once, also by an app that was 
       picked: picked.map(({ by }) => by.length),
       last: [lastOf('edit', message), lastOf('reaction', message), lastOf('move', his)],
       browsers: lastOf('browsers'),
+      invitesRestricted: ben.peer.status().invitesRestricted,
     };
   }
 

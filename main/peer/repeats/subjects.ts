@@ -32,6 +32,7 @@ export function subjectsOf(payload: Payload, author: PersonKey): readonly string
     case 'reach':
     case 'lifetime':
     case 'browsers':
+    case 'invite-restriction':
       return [kind];
     case 'member-name':
     case 'member-picture':

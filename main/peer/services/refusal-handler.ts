@@ -209,10 +209,11 @@ export class RefusalHandler {
       runner.queueAndSchedule({ kind: 'refused-as-diverged', by: peer });
   }
 
+  /** Any invite for a person may turn out only to ask, if only admins let people in. */
   get #isApplying(): boolean {
     const { checkedOptions, group } = this.#deps;
     const invite = checkedOptions.parsedLink?.bearerInvite.invite;
-    return group.knownGroup === null && invite?.approvalBox !== undefined;
+    return group.knownGroup === null && invite?.device === undefined;
   }
 
   /** A member that has not heard of the answer yet doesn't take it back. */

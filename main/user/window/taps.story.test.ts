@@ -94,6 +94,7 @@ test('each journalled command of the peer writes once, and repeats its answer af
     reserveForAnnouncements: { topic },
     setGroupDescription: { text: 'We sing' },
     restrictInfo: { isOn: true },
+    restrictInvites: { isOn: true },
     renameGroup: { name: 'Choir' },
   });
   const commands = {

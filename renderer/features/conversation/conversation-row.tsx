@@ -2,6 +2,7 @@
 import {
   Armchair,
   Ban,
+  DoorClosed,
   Flag,
   Globe,
   LogIn,
@@ -299,6 +300,7 @@ const SYSTEM_ICONS = {
   call: Phone,
   mailbox: Mailbox,
   reach: Globe,
+  'invite-restriction': DoorClosed,
   lifetime: Timer,
   'group-name': PenLine,
   'group-info': PenLine,

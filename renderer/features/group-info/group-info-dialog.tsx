@@ -18,6 +18,7 @@ import { GroupPortrait } from './avatars.tsx';
 import { BrowsersToggle } from './browsers-toggle.tsx';
 import { DescriptionForm, useDescriptionDraft } from './description-form.tsx';
 import { PictureEditor } from './picture-editor.tsx';
+import { PrivacySection } from './privacy-section.tsx';
 import { useToday } from '../../hooks/use-today.ts';
 
 export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
@@ -62,6 +63,7 @@ export function GroupInfoDialog({ onClose }: { readonly onClose: () => void }) {
       )}
       {problem !== null && <p role="alert">{problem}</p>}
       {listens && <BrowsersToggle />}
+      <PrivacySection />
     </Dialog>
   );
 }

@@ -34,6 +34,26 @@ test('a click on the bar jumps to its pin, and turns to the next one, round and 
   expect(jumps).toMatchObject([2, 1, 2].map((seq) => ({ args: { seq } })));
 });
 
+test('under Privacy a member sees that only admins let people in, and cannot change it', async () => {
+  const { bar } = await open({ invitesRestricted: true });
+  await userEvent.click(bar.getByText('Hut 4'));
+  const privacy = within(await screen.findByRole('region', { name: t.groupInfo.privacy }));
+  const toggle = privacy.getByRole('checkbox', { name: t.groupInfo.restrictInvites });
+  expect([toggle.checked, toggle.disabled]).toEqual([true, true]);
+  privacy.getByRole('button', { name: t.people.compare });
+});
+
+test.each([
+  ['verify', 'safety-number'],
+  ['privacy', 'group-info'],
+  ['admins', 'group-info'],
+])('the palette finds “%s”', async (word, command) => {
+  await open({});
+  await userEvent.keyboard('{Control>}k{/Control}');
+  await userEvent.type(await screen.findByPlaceholderText(t.palette.placeholder), word);
+  expect(screen.getAllByRole('option')[0].textContent).toContain(t.commands[command]);
+});
+
 test('in a restricted group a member is offered nothing, and is told why', async () => {
   const { bar } = await open({ infoRestricted: true });
   fireEvent.contextMenu(within(screen.getByRole('log')).getByText('3 July'));

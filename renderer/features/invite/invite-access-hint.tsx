@@ -1,6 +1,8 @@
 /** Tells the inviter what access the link gives. */
 import { t } from '../../../shared/i18n/texts.ts';
 import type { InviteView } from '../../../shared/model.ts';
+import { needsAdminsYes } from '../../../shared/persons.ts';
+import { useChat } from '../../store/store-context.tsx';
 
 export function InviteAccessHint(props: {
   readonly invite: InviteView;
@@ -8,6 +10,8 @@ export function InviteAccessHint(props: {
   readonly outcome?: string | null;
 }) {
   const { invite, outcome } = props;
+  const needsAdmin = useChat(({ status }) => needsAdminsYes(status));
+  const usual = invite.asks === true ? t.invite.trustAsking : t.invite.trust;
   return (
     <p className="field-hint" role={outcome === undefined ? undefined : 'status'}>
       {typeof outcome === 'string' && (
@@ -16,7 +20,7 @@ export function InviteAccessHint(props: {
           <br />
         </>
       )}
-      {invite.asks === true ? t.invite.trustAsking : t.invite.trust}
+      {needsAdmin ? t.invite.trustAdmins : usual}
     </p>
   );
 }

@@ -3,6 +3,7 @@ import { useCallback, useEffect, useRef, useState } from 'react';
 import type { JoinCode } from '../../../shared/model.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { ResponseTo } from '../../../shared/ipc/requests.ts';
+import { needsAdminsYes } from '../../../shared/persons.ts';
 import { ownAddresses } from '../../store/role.ts';
 import { authorName } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
@@ -50,10 +51,11 @@ export function AddressToType() {
   const status = useChat((state) => state.status);
   const [address, ...others] = status === null ? [] : ownAddresses(status);
   if (address === undefined) return null;
+  const asking = t.code.asking(addressScopeOf([address]), needsAdminsYes(status));
   return (
     <div className="join-code">
       <dl className="to-read join-address">
-        <dt>{takesRequests ? t.code.asking(addressScopeOf([address])) : t.code.address}</dt>
+        <dt>{takesRequests ? asking : t.code.address}</dt>
         <dd className="mono">
           {address}
           <CopyAddressButton address={address} />
@@ -72,6 +74,7 @@ function CodeDisplay({
   readonly onAnother: () => void;
 }) {
   const left = useTimeLeft(code.until);
+  const needsAdmin = useChat(({ status }) => needsAdminsYes(status));
   const usedBy = useChat(({ status }) => {
     const member = status?.members.find(({ invitedWith }) => invitedWith === code.key);
     return member === undefined ? null : authorName(status, member.key);
@@ -87,7 +90,7 @@ function CodeDisplay({
   return (
     <>
       <dl className="to-read">
-        <dt>{t.code.code}</dt>
+        <dt>{needsAdmin ? t.code.codeAsking : t.code.code}</dt>
         <dd className="mono">{code.code}</dd>
       </dl>
       <p className="field-hint">{t.code.terms(Math.ceil(left / MINUTE_MS))}</p>

@@ -60,6 +60,8 @@ export function RequestList(props: {
   };
   const groupOf = ({ group }: JoinRequest): string =>
     groups.find(({ ref }) => ref === group)?.name ?? '';
+  const isPassedOn = ({ group }: JoinRequest): boolean =>
+    groups.some(({ needsAdminsYes, ref }) => ref === group && needsAdminsYes === true);
   const isOneGroup = shown.every(({ group }) => group === first.group);
   const hiddenCount = pending.length - pendingAmong(shown).length;
   const isOne = shown.length === 1;
@@ -82,6 +84,7 @@ export function RequestList(props: {
             : t.nearby.wantIn(shown.length, isOneGroup ? groupOf(first) : '')}
         </strong>{' '}
         <p>{problem ?? hintFor(shown)}</p>
+        {shown.some(isPassedOn) && <p>{t.nearby.adminsDecide}</p>}
         {hiddenCount > 0 && (
           <Button
             look="link"
@@ -108,6 +111,7 @@ export function RequestList(props: {
               <Answers
                 onAnswer={answerFor([request])}
                 look="plain"
+                passesOn={isPassedOn(request)}
                 describedBy={rowIdOf(request)}
                 ref={refOf(rowIdOf(request))}
               />
@@ -119,6 +123,7 @@ export function RequestList(props: {
         onAnswer={isArmedForAll ? answerFor(shown) : null}
         look="primary"
         isForAll={!isOne}
+        passesOn={shown.every(isPassedOn)}
         unseen={unseen}
       >
         {children}
@@ -199,6 +204,8 @@ function Answers(props: {
   readonly children?: ReactNode;
   readonly look: 'primary' | 'plain';
   readonly isForAll?: boolean;
+  /** A yes only passes the request on to the admins. */
+  readonly passesOn: boolean;
   /** While there are any, the first button scrolls to them. */
   readonly unseen?: readonly JoinRequest[];
   readonly describedBy?: string;
@@ -219,7 +226,7 @@ function Answers(props: {
     <div ref={ref} className="request-answers">
       {nextUnseen === undefined ? (
         <Button {...common} look={look} onClick={() => answer(true)}>
-          {isForAll ? t.nearby.letAllIn : t.nearby.letIn}
+          {props.passesOn ? t.nearby.passOn : isForAll ? t.nearby.letAllIn : t.nearby.letIn}
         </Button>
       ) : (
         <Button look={look} onClick={() => scrollTo(nextUnseen)}>

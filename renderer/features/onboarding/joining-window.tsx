@@ -103,6 +103,11 @@ function describeState(phase: JoiningPhase): string {
   return phase.mail === 'posted' ? '' : t.mailbox.fetching;
 }
 
+/** A direct link, a code or an address leads to a request if only admins let people in. */
+function describeAsking({ invited }: JoiningPhase): string {
+  return invited?.asks === true ? t.joining.asking.next : t.joining.asking.admin;
+}
+
 function inviterIn({ invited }: JoiningPhase): string {
   return sanitizeLine(invited?.inviterName ?? '');
 }
@@ -120,11 +125,11 @@ function NextStep({ phase }: { readonly phase: JoiningPhase }) {
   const rung = (phase.notified ?? []).map(sanitizeLine);
   const names = rung.filter((name) => name !== '');
   const notifiesNobody = rung.length === 0 && phase.willNotify !== true;
-  if (phase.invited?.asks === true)
+  if (phase.invited?.asks === true || phase.approval === 'recorded')
     return (
       <p className="joining-step" role="status">
         {(isPosted || phase.approval === 'recorded') && <strong>{t.joining.asking.asked}</strong>}{' '}
-        {t.joining.asking.next}
+        {describeAsking(phase)}
       </p>
     );
   if (phase.invited?.isByServer === true)
@@ -169,7 +174,11 @@ function Details({ phase }: { readonly phase: JoiningPhase }) {
         <p>{mail === undefined ? (hint ?? joinLabel) : t.mailbox.invite.privacy}</p>
       )}
       {mail === 'posted' && (
-        <p>{invited?.asks === true ? t.joining.asking.comeBack : t.mailbox.joining.comeBack}</p>
+        <p>
+          {invited?.asks === true || phase.approval !== undefined
+            ? t.joining.asking.comeBack
+            : t.mailbox.joining.comeBack}
+        </p>
       )}
       {until !== 0 && <p>{t.joining.until(formatSince(until, today))}</p>}
       <div className="joining-buttons">
@@ -221,7 +230,7 @@ function Advice({ phase }: { readonly phase: JoiningPhase }) {
     return (
       <>
         <AdviceHeading sign={<Clock size={24} />} title={t.nearby.asked}>
-          {t.joining.asking.next}
+          {describeAsking(phase)}
         </AdviceHeading>
         <BackgroundJoinHint />
       </>

@@ -105,6 +105,10 @@ export const app = {
     commands: 'Befehle',
     searchFor: (query: string) => `Nach „${query}“ suchen`,
     writeTo: 'Chat zu zweit',
+    keywords: {
+      'group-info': 'Privatsphäre, Datenschutz, privacy: nur Admins lassen Leute herein',
+      'safety-number': 'verifizieren, überprüfen, verify',
+    },
   },
 
   update: {

@@ -15,6 +15,10 @@ export const groupInfo: typeof english = {
     everybodyMay: 'Alle Mitglieder können Nachrichten anheften und Beschreibung und Bild ändern.',
     adminsOnly: 'Nur Admins können Nachrichten anheften und Beschreibung und Bild ändern.',
     restrict: 'Das dürfen nur Admins',
+    privacy: 'Privatsphäre',
+    restrictInvites: 'Nur Admins lassen Leute herein',
+    invitesRestricted: 'Mit Link, Code oder Adresse anderer Mitglieder kann man nur anfragen.',
+    invitesOpen: 'Zurzeit kann jedes Mitglied Leute hereinlassen, die dann alles lesen.',
     rows: {
       pin: (who) => `${who} hat eine Nachricht angeheftet`,
       unpin: (who) => `${who} hat eine angeheftete Nachricht gelöst`,
@@ -24,6 +28,8 @@ export const groupInfo: typeof english = {
       removePicture: (who) => `${who} hat das Bild der Gruppe entfernt`,
       restrict: (who) => `${who} hat Anheften, Beschreibung und Bild den Admins vorbehalten`,
       open: (who) => `${who} hat Anheften, Beschreibung und Bild für alle freigegeben`,
+      restrictInvites: (who) => `${who} hat festgelegt, dass nur Admins Leute hereinlassen`,
+      openInvites: (who) => `${who} hat festgelegt, dass alle Mitglieder Leute hereinlassen können`,
     },
   },
   pins: {

@@ -51,6 +51,8 @@ export const invite = {
     trust: 'Wer den Link hat, kann beitreten und alles lesen, was hier gesagt wurde.',
     trustAsking:
       'Wer den Link hat, kann nur anfragen. Wen du oder ein Admin hereinlässt, kann alles lesen, was hier gesagt wurde.',
+    trustAdmins:
+      'Wer den Link hat, kann nur anfragen, und ein Admin muss zustimmen. Danach kann die Person alles lesen, was hier gesagt wurde.',
     entry: 'Wie sie hereinkommen',
     asking: 'auf Anfrage',
     withoutAsking: 'ohne Anfrage',
@@ -137,10 +139,11 @@ export const invite = {
   },
 
   code: {
-    asking: (reach) =>
-      `${{ computer: 'An diesem Computer können sie', network: 'In diesem Netz können sie', everywhere: 'Sie können' }[reach]} diese Adresse eintippen, und du lässt sie herein`,
+    asking: (reach, needsAdmin) =>
+      `${{ computer: 'An diesem Computer können sie', network: 'In diesem Netz können sie', everywhere: 'Sie können' }[reach]} diese Adresse eintippen, und du ${needsAdmin ? 'gibst ihre Anfrage an die Admins weiter' : 'lässt sie herein'}`,
     address: 'Adresse',
     code: 'Code, um über die Adresse ohne Nachfrage hereinzukommen',
+    codeAsking: 'Code, um über die Adresse bei den Admins anzufragen',
     making: 'Der Code wird erstellt …',
     terms: (minutes: number) =>
       `Für eine Person, noch ${minutes} ${minutes === 1 ? 'Minute' : 'Minuten'}.`,
@@ -186,6 +189,8 @@ export const invite = {
     showMore: (people: number) => `${count(people)} weitere zeigen`,
     letIn: 'Hereinlassen',
     letAllIn: 'Alle hereinlassen',
+    passOn: 'Weitergeben',
+    adminsDecide: 'Du kannst eine Anfrage weitergeben. Dann muss ein Admin zustimmen.',
     decline: 'Ablehnen',
     unproven: 'Angefragt über den Link der Gruppe. Den Namen kann sich jeder aussuchen.',
     later: 'Später',

@@ -238,6 +238,7 @@ export const onboarding = {
     asking: {
       asked: 'Deine Anfrage ist angekommen.',
       next: 'Jemand aus der Gruppe muss dich hereinlassen. Dort sieht man deinen Namen und deine erste Nachricht.',
+      admin: 'Ein Admin der Gruppe muss dich hereinlassen.',
       comeBack:
         'Deine Anfrage wartet, auch wenn du offline bist. Öffne Lockstep in den nächsten Tagen wieder.',
       declined: {

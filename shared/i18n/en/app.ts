@@ -107,6 +107,8 @@ export const app = {
     commands: 'Commands',
     searchFor: (query: string) => `Search for “${query}”`,
     writeTo: 'chat of two',
+    /** Further words by which a command is found. */
+    keywords: { 'group-info': 'privacy: only admins let people in', 'safety-number': 'verify' },
   },
 
   update: {

@@ -14,6 +14,10 @@ export const groupInfo = {
     everybodyMay: 'Every member can pin messages, and change the description and the picture.',
     adminsOnly: 'Only admins can pin messages, and change the description and the picture.',
     restrict: 'Only admins may do that',
+    privacy: 'Privacy',
+    restrictInvites: 'Only admins let people in',
+    invitesRestricted: 'With another member’s link, code or address, people can only ask.',
+    invitesOpen: 'Now every member can let people in, who then read everything.',
     rows: {
       pin: (who: string) => `${who} pinned a message`,
       unpin: (who: string) => `${who} unpinned a message`,
@@ -23,6 +27,8 @@ export const groupInfo = {
       removePicture: (who: string) => `${who} removed the group’s picture`,
       restrict: (who: string) => `${who} left pins, description and picture to the admins`,
       open: (who: string) => `${who} opened pins, description and picture to everybody`,
+      restrictInvites: (who: string) => `${who} chose that only admins let people in`,
+      openInvites: (who: string) => `${who} chose that every member can let people in`,
     },
   },
   pins: {

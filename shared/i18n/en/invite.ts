@@ -54,6 +54,8 @@ export const invite = {
     trust: 'Whoever has the link can join, and read everything that was said here.',
     trustAsking:
       'Whoever has the link can only ask. Those whom you or an admin let in can read everything that was said here.',
+    trustAdmins:
+      'Whoever has the link can only ask, and an admin has to say yes. Then they can read everything that was said here.',
     entry: 'How they get in',
     asking: 'after asking',
     withoutAsking: 'without asking',
@@ -142,10 +144,11 @@ export const invite = {
 
   /** For inviting a person over the phone, without a link. */
   code: {
-    asking: (reach: 'computer' | 'network' | 'everywhere') =>
-      `${{ computer: 'On this computer they', network: 'In this network they', everywhere: 'They' }[reach]} can type this address, and you let them in`,
+    asking: (reach: 'computer' | 'network' | 'everywhere', needsAdmin: boolean) =>
+      `${{ computer: 'On this computer they', network: 'In this network they', everywhere: 'They' }[reach]} can type this address, and ${needsAdmin ? 'you pass their request on to the admins' : 'you let them in'}`,
     address: 'Address',
     code: 'Code, to get in by address without asking',
+    codeAsking: 'Code, to ask the admins by address',
     making: 'Making a code…',
     terms: (minutes: number) =>
       `For one person, for ${minutes} more ${minutes === 1 ? 'minute' : 'minutes'}.`,
@@ -193,6 +196,8 @@ export const invite = {
     showMore: (people: number) => `Show ${count(people)} more`,
     letIn: 'Let in',
     letAllIn: 'Let all in',
+    passOn: 'Pass on',
+    adminsDecide: 'You can pass a request on. An admin then has to say yes.',
     decline: 'Decline',
     unproven: 'They have your group’s link. Anybody can choose any name.',
     later: 'Later',

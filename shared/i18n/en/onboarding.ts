@@ -232,6 +232,7 @@ export const onboarding = {
     asking: {
       asked: 'You have asked to join.',
       next: 'Somebody in the group has to let you in. They see your name and your first message.',
+      admin: 'An admin of the group has to let you in.',
       comeBack:
         'Your request waits, also while you are offline. Open Lockstep again in the next days.',
       declined: {

@@ -1,6 +1,7 @@
 /**
  * The records of approval invites. Such an invite admits nobody: its holder, the *applicant*, asks, and a member who hears that writes an
  * application (../../application.ts) and a request. Whoever may answer sees the request, and admits the applicant with an ordinary invite, or declines.
+ * While only admins let people in, the other members' direct invites work that way too.
  */
 import { beginningOf } from '../../markup/spoilers.ts';
 import { truncateWithEllipsis } from '../../markup/truncate.ts';

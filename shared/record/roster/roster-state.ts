@@ -41,7 +41,7 @@ export interface AdmittedDevice {
 
 /** An invite with its use count and revocation state. */
 export interface InviteState extends Invite {
-  /** See {@link RecordedInvite}; null if the invite is known only from admissions that used it. */
+  /** See {@link RecordedInvite}; null if the invite is known only from admissions that used it, or was recorded only for a request. */
   readonly nonce: Uint8Array | null;
   readonly approvalSecret?: Uint8Array;
   /** The `sentAt` of the invite's record. */
@@ -62,6 +62,8 @@ export type AdmissionProblem =
   /** The invite is revoked, the device that made it is retired, or it is a device invite of a person who has left. */
   | 'revoked'
   | 'used'
+  /** The invite is valid otherwise, but only admins let people in, and its maker is none. Its holder can ask. */
+  | 'needs-admin'
   /** The joining peer is removed or retired. */
   | 'removed';
 
@@ -76,6 +78,7 @@ type State = Pick<
   | 'adminRights'
   | 'admittedDevices'
   | 'approvals'
+  | 'areInvitesRestricted'
   | 'direct'
   | 'evidence'
   | 'excluded'
@@ -95,6 +98,8 @@ export class RosterState {
   /** The keys for which an admission was void. A later one may have been valid. */
   readonly refusedJoiners: Set<PeerKey>;
   adminRights: Admins;
+  /** Only admins let people in. */
+  areInvitesRestricted: boolean;
   /** Null unless the group is a direct chat. */
   direct: DirectTerms | null;
   /** The group was founded as a direct chat, so it admits no second person until its DIRECT record is applied. */
@@ -104,7 +109,7 @@ export class RosterState {
   /** The retirement of each device, also after a removal: the device is told that it was locked out. */
   readonly retirements: Map<PeerKey, Message>;
   readonly invites: Map<InviteKey, InviteState>;
-  /** The requests with approval invites, by {@link approvalKeyOf}, the oldest first. */
+  /** The requests with invites that only ask, by {@link approvalKeyOf}, the oldest first. */
   readonly approvals: Map<string, ApprovalState>;
   /** The record that revoked each invite or appointed each admin, retained as proof for other peers. */
   readonly evidence: Map<string, Message>;
@@ -121,6 +126,7 @@ export class RosterState {
     this.invites = new Map(from.invites);
     this.approvals = new Map(from.approvals);
     this.evidence = new Map(from.evidence);
+    this.areInvitesRestricted = from.areInvitesRestricted;
     this.direct = from.direct;
     this.isDirect = from.isDirect;
   }
@@ -185,6 +191,8 @@ export class RosterState {
         return this.#retire(message, payload.who, seq);
       case 'appointment':
         return this.#appoint(message, payload, seq);
+      case 'invite-restriction':
+        return this.#restrictInvites(message, payload.isOn, seq);
       default:
     }
   }
@@ -202,9 +210,24 @@ export class RosterState {
     const terms = this.mayBecomeDirect ? valueIn(DIRECT, body) : null;
     if (terms === null) return;
     this.direct = terms;
+    this.areInvitesRestricted = false;
     // A direct chat has no admins. The fork history is left empty, because a fork would create an interim admin.
     this.adminRights = new Admins(new ForkHistory([]), [], (device) => this.personOf(device));
     this.#admins = null;
+  }
+
+  #restrictInvites({ author }: Message, isOn: boolean, seq: Seq): void {
+    if (this.adminRights.isAdmin(this.personOf(author), seq)) this.areInvitesRestricted = isOn;
+  }
+
+  /** Whether the invites of this device may let a new person in at this seq. */
+  mayLetIn(maker: PeerKey, seq: Seq): boolean {
+    return !this.areInvitesRestricted || this.adminRights.isAdmin(this.personOf(maker), seq);
+  }
+
+  /** Whether the holder of this invite can only ask at this seq. */
+  onlyAsks({ approvalBox, device, maker }: Invite, seq: Seq): boolean {
+    return approvalBox !== undefined || (device === undefined && !this.mayLetIn(maker, seq));
   }
 
   #applyInvite({ author, sentAt }: Message, recorded: RecordedInvite): void {
@@ -218,13 +241,15 @@ export class RosterState {
       approvalBox && approvalSecret ? { approvalBox, approvalSecret } : device && { device };
     const invite = { maker: author, key, until, uses, signature, ...purpose };
     const used = known?.used ?? 0;
-    this.invites.set(key, { ...invite, madeAt: sentAt, nonce, used, isRevoked: false });
+    const isForRequest = purpose === undefined && nonce.every((byte) => byte === 0);
+    const state = { madeAt: sentAt, nonce: isForRequest ? null : nonce, used, isRevoked: false };
+    this.invites.set(key, { ...invite, ...state });
   }
 
   #admit(record: Message, admission: Admission, at: Seq, isSigned: AdmissionSignatureCheck): void {
     const { invite, joiner } = admission;
     if (this.admittedDevices.has(joiner)) return;
-    if (this.admissionProblem(admission, record.sentAt, isSigned) !== null) {
+    if (this.admissionProblem(admission, record.sentAt, isSigned, at) !== null) {
       this.refusedJoiners.add(joiner);
       return;
     }
@@ -247,8 +272,8 @@ export class RosterState {
     seq: Seq,
   ): void {
     const invite = this.invites.get(record.invite);
-    if (invite?.approvalBox === undefined) return;
     const key = approvalKeyOf(record);
+    if (invite === undefined || !(this.approvals.has(key) || this.onlyAsks(invite, seq))) return;
     const subject = { invite: invite.key, applicant: record.applicant };
     const known = this.approvals.get(key) ?? {
       ...subject,
@@ -274,11 +299,12 @@ export class RosterState {
     if (record.isAdmitted) this.invites.set(invite.key, { ...invite, used: invite.used + 1 });
   }
 
-  /** Who may answer the requests with an approval invite: its maker first, and the admins. */
+  /** Who may answer the requests with an invite: its maker first, unless only admins let people in, and the admins. */
   answerersOf(key: InviteKey, seq: Seq): readonly PersonKey[] {
     const invite = this.invites.get(key);
     if (invite === undefined) return [];
-    return [...new Set([this.personOf(invite.maker), ...this.adminRights.all(seq)])];
+    const makers = this.mayLetIn(invite.maker, seq) ? [this.personOf(invite.maker)] : [];
+    return [...new Set([...makers, ...this.adminRights.all(seq)])];
   }
 
   #revoke(by: Message, key: InviteKey, seq: Seq): void {
@@ -361,11 +387,12 @@ export class RosterState {
     return device === 'recovery' && isRecorded && this.isPersonAuthorised(maker);
   }
 
-  /** Why this admission is invalid at time `at` (milliseconds since 1970); null if it is valid. */
+  /** Why this admission is invalid at time `at` (milliseconds since 1970) and at this seq; null if it is valid. */
   admissionProblem(
     admission: Admission,
     at: number,
     isSigned: AdmissionSignatureCheck,
+    seq = PENDING_SEQ,
   ): AdmissionProblem | null {
     const { invite, joiner } = admission;
     if (this.excluded.has(joiner)) return 'removed';
@@ -380,7 +407,8 @@ export class RosterState {
     }
     if (invite.until !== 0 && at > invite.until) return 'expired';
     if (invite.uses !== 0 && (known?.used ?? 0) >= invite.uses) return 'used';
-    return isSigned(admission) ? null : 'invalid';
+    if (!isSigned(admission)) return 'invalid';
+    return invite.approvalBox === undefined && this.onlyAsks(invite, seq) ? 'needs-admin' : null;
   }
 }
 

@@ -6,14 +6,18 @@ import type { Invite } from '../membership.ts';
 import {
   ADMISSION,
   APPOINTMENT,
+  APPROVAL_ANSWER,
+  APPROVAL_REQUEST,
+  DEVICE_ADMISSION,
   encodeValue,
   INVITE,
+  INVITE_RESTRICTION,
   REMOVAL,
   REVOCATION,
 } from '../record-types.ts';
 import { Roster } from './roster.ts';
 import { unsigned } from '../testing/unsigned.ts';
-import { expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 
 const [ada, ben, cleo, dan, eve] = [1, 2, 3, 4, 5].map(keyOf) as [
   string,
@@ -26,6 +30,7 @@ const NOW = 1_000;
 const signature = new Uint8Array(64);
 
 let last = 0;
+beforeEach(() => void (last = 0));
 
 /** A control record by one of {@link keyOf}'s keys, at {@link NOW}. */
 function act(author: number, type: number, content: Uint8Array): Message & { seq: number } {
@@ -175,4 +180,62 @@ test('an invite’s signature is verified once for all who join with it, and ano
     roster.applyFinal(each);
   expect([ben, cleo, dan].map((key) => roster.isAuthorised(key))).toEqual([true, true, false]);
   expect(signers).toEqual([ada, invite.key, invite.key, ada]);
+});
+
+const restricts = (by: number, isOn = true) =>
+  act(by, INVITE_RESTRICTION, encodeValue(INVITE_RESTRICTION, { isOn }));
+const appoints = (by: number, who: PeerKey, isAdmin = true) =>
+  act(by, APPOINTMENT, encodeValue(APPOINTMENT, { who, isAdmin }));
+
+test.each([
+  ['a member invites', () => [restricts(1), admits(2, cleo)], false],
+  ['an admin takes a member’s invite', () => [restricts(1), admits(1, cleo, inviteBy(ben))], false],
+  ['a member takes an admin’s invite', () => [restricts(1), admits(2, cleo, inviteBy(ada))], true],
+  ['the admission came first', () => [admits(2, cleo), restricts(1)], true],
+  ['the choice has ended', () => [restricts(1), restricts(1, false), admits(2, cleo)], true],
+  ['a member made the choice', () => [restricts(2), admits(2, cleo)], true],
+  ['a member ended it', () => [restricts(1), restricts(2, false), admits(2, cleo)], false],
+  ['a new admin invites', () => [restricts(1), appoints(1, ben), admits(2, cleo)], true],
+  [
+    'a dismissed admin invites',
+    () => [appoints(1, ben), restricts(2), appoints(1, ben, false), admits(2, cleo)],
+    false,
+  ],
+])('only admins let people in: %s', (_, recordsOf, isIn) => {
+  for (const apply of ['applyFinal', 'applyPending'] as const) {
+    const roster = rosterWith(admits(1, ben));
+    for (const record of recordsOf()) roster[apply](record);
+    expect(roster.isAuthorised(cleo), apply).toBe(isIn);
+  }
+});
+
+test('only admins let people in: a member links a device, and an admin’s device invites', () => {
+  const links = (by: number, joiner: PeerKey) => {
+    const invite = inviteBy(keyOf(by), { device: 'link' });
+    const admission = { invite, joiner, signature, countersignature: signature };
+    return act(by, DEVICE_ADMISSION, encodeValue(DEVICE_ADMISSION, admission));
+  };
+  const records = [admits(1, ben), restricts(1), links(2, cleo), links(1, dan), admits(4, eve)];
+  const roster = rosterWith(...records);
+  expect([roster.personOf(cleo), roster.isAuthorised(eve)]).toEqual([ben, true]);
+});
+
+test('a member’s direct invite takes requests only while admins alone let people in, and they alone answer', () => {
+  const invite = inviteBy(ben);
+  const subject = { invite: invite.key, applicant: cleo };
+  const asks = () =>
+    act(2, APPROVAL_REQUEST, encodeValue(APPROVAL_REQUEST, { ...subject, rings: false }));
+  const declines = (by: number) =>
+    act(by, APPROVAL_ANSWER, encodeValue(APPROVAL_ANSWER, { ...subject, isAdmitted: false }));
+  const roster = rosterWith(
+    admits(1, ben),
+    act(2, INVITE, encodeValue(INVITE, { ...invite, nonce: new Uint8Array(8) })),
+  );
+  const answersAfter = (...records) => {
+    for (const record of records) roster.applyFinal({ ...record, after: record.id });
+    return [...roster.approvals.values()].map(({ answer }) => answer);
+  };
+  expect(answersAfter(asks())).toEqual([]);
+  expect(answersAfter(restricts(1), asks(), declines(2))).toEqual([null]);
+  expect(answersAfter(declines(1))).toEqual(['declined']);
 });

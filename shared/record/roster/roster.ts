@@ -124,6 +124,7 @@ export class Roster {
       retirements: new Map(),
       invites: new Map(),
       approvals: new Map(),
+      areInvitesRestricted: false,
       evidence: new Map(),
       direct: null,
       isDirect,
@@ -586,6 +587,21 @@ export class Roster {
   /** See {@link RosterState.approvals}. */
   get approvals(): ReadonlyMap<string, ApprovalState> {
     return this.#current.approvals;
+  }
+
+  /** Whether only admins let people in. Pending records count. */
+  get areInvitesRestricted(): boolean {
+    return this.#current.areInvitesRestricted;
+  }
+
+  /** See {@link RosterState.mayLetIn}. */
+  mayLetIn(maker: PeerKey): boolean {
+    return this.#current.mayLetIn(maker, PENDING_SEQ);
+  }
+
+  /** See {@link RosterState.onlyAsks}. */
+  onlyAsks(invite: Invite): boolean {
+    return this.#current.onlyAsks(invite, PENDING_SEQ);
   }
 
   /** See {@link RosterState.answerersOf}. */

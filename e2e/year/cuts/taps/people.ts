@@ -282,6 +282,12 @@ export const PEOPLE_TAPS = {
     request: 'allowBrowsers',
     args: inClub({ isAllowed: false }),
   },
+  'restrict-invites': {
+    by: 'Ada',
+    worlds: ['laptops'],
+    request: 'restrictInvites',
+    args: inClub({ isOn: true }),
+  },
   remove: {
     by: 'Ada',
     worlds: WORLDS,

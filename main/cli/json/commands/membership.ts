@@ -7,13 +7,14 @@ import { submit } from '../../../peer/commands/prepared.ts';
 import { clubUrlOf } from '../../invite-url.ts';
 import {
   awaitedCommand,
+  blockingCommand,
   fieldlessCommand,
   type JsonCommandContext,
   type JsonCommandTable,
   recordCommand,
   replyWith,
 } from './command.ts';
-import { onField, stringField } from './fields.ts';
+import { on, onField, stringField } from './fields.ts';
 
 /** A hundred years. */
 const HOURS_MAX = 876_000;
@@ -72,6 +73,9 @@ export function jsonMembershipCommands(): JsonCommandTable {
     revoke: recordCommand(
       v.object({ endsInvites, invite: stringField(BAD_REVOKE), on: onField(BAD_REVOKE) }),
       ({ invite: inviteKey }, { peer }) => peer.membership.revokeInvite({ inviteKey }),
+    ),
+    'restrict-invites': blockingCommand(v.object({ on }), ({ on }, { peer }) =>
+      peer.membership.restrictInvites({ isOn: on }),
     ),
     code: fieldlessCommand((context) =>
       replyWith('code', context.peer.membership.makeJoinCode(), context),

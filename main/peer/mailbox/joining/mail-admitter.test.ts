@@ -38,6 +38,7 @@ test('the last of 25 devices waits for its turn, except with a request that it f
         admittedDevices: new Map(),
         invites: new Map([[invite.key, invite]]),
         isMakerEntitled: () => true,
+        onlyAsks: () => false,
       },
     },
     outbox: { sendWithoutEvent: vi.fn() },

@@ -8,6 +8,7 @@ import { admissionTypeOf } from '../../../../shared/record/membership.ts';
 import { LEARNER, MAILBOX_KEY } from '../../../../shared/record/record-types.ts';
 import { payloadOf } from '../../../../shared/record/payload.ts';
 import type { Application } from '../../../../shared/application.ts';
+import { approvalKeyOf } from '../../../../shared/record/roster/approvals.ts';
 import type { InviteState } from '../../../../shared/record/roster/roster-state.ts';
 import { orderBacklog } from '../../../../shared/view/backlog-order.ts';
 import { monotonicNow, wallNow } from '../../../util/clock.ts';
@@ -252,16 +253,18 @@ export class MailAdmitter {
   }
 
   #needsApproval({ admission: { invite, joiner } }: JoinRequest): boolean {
-    const isAdmitted = this.#deps.group.roster.admittedDevices.has(joiner);
-    return invite.approvalBox !== undefined && !isAdmitted && this.#openInvites.has(invite.key);
+    const { roster } = this.#deps.group;
+    const isOpen = !roster.admittedDevices.has(joiner) && this.#openInvites.has(invite.key);
+    return isOpen && roster.onlyAsks(invite);
   }
 
   /** Drops a withdrawn request. If it needs approval, the log may have it, and must get the withdrawal too. */
   async #withdraw(request: ReceivedRequest, signature: Uint8Array): Promise<void> {
     const { invite, joiner: applicant } = request.admission;
     const withdrawal = { invite: invite.key, applicant, signature };
+    const hasAsked = this.#deps.group.roster.approvals.has(approvalKeyOf(withdrawal));
     if (
-      this.#needsApproval(request) &&
+      (hasAsked || this.#needsApproval(request)) &&
       (await this.#deps.approvals.withdraw(withdrawal)) === 'later'
     )
       return;
@@ -286,9 +289,10 @@ export class MailAdmitter {
     if (this.#requests.get(admission.joiner) === request) this.#requests.delete(admission.joiner);
     if (verdict === 'withdrawn') return;
     if (verdict === 'recorded') mailStore.trackInvitedTo(admission.joiner, request.groupId);
+    const isDirect = admission.invite.approvalBox === undefined;
     if (verdict === 'full') onTurnedAway(request, verdict);
-    // Saying that it is recorded only spares the phones the applicant's join push.
-    else if (verdict === 'declined' || (pushedAt === 0 && isLive(request)))
+    // The holder of an approval invite knows that it asks. Telling it only spares the phones its join push.
+    else if (verdict === 'declined' || isDirect || (pushedAt === 0 && isLive(request)))
       onApplied(request, verdict);
   }
 

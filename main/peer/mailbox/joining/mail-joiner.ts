@@ -114,7 +114,8 @@ export class MailJoiner {
   /** Undefined unless the request is withdrawn, or the invite needs approval and refusal mail says anything. A welcome goes before that, so the relays are read first. */
   get approval(): OwnApproval | undefined {
     const { approval, isFull, isRefused } = this.#deps.mailStore.data.joining ?? {};
-    const needsApproval = this.#inviteLink?.bearerInvite.invite.approvalBox !== undefined;
+    const needsApproval =
+      approval !== undefined || this.#inviteLink?.bearerInvite.invite.approvalBox !== undefined;
     if (this.requester.hasWithdrawn && this.#isUnanswered) return 'ended';
     if (!needsApproval || !this.#isUnanswered) return undefined;
     return isRefused === true && isFull !== true && approval !== 'declined' ? 'ended' : approval;

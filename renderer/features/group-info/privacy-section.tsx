@@ -1,0 +1,49 @@
+/** The section *Privacy* of the group info. Each row decides by itself whether it is shown. */
+import { useId } from 'react';
+import { t } from '../../../shared/i18n/texts.ts';
+import { useCommand } from '../../hooks/use-command.ts';
+import { canSendToGroup, isAdmin } from '../../store/selectors.ts';
+import { useActions, useChat } from '../../store/store-context.tsx';
+import { isCommandEnabled } from '../../store/ui-commands.ts';
+import { Button } from '../../ui/button.tsx';
+import { FieldError } from '../../ui/field-error.tsx';
+import { ToggleField } from '../../ui/toggle.tsx';
+
+export function PrivacySection() {
+  const id = useId();
+  return (
+    <section className="privacy-section" aria-labelledby={id}>
+      <h3 className="field-label" id={id}>
+        {t.groupInfo.privacy}
+      </h3>
+      <InviteRestrictionToggle />
+      <SafetyCheckButton />
+    </section>
+  );
+}
+
+function InviteRestrictionToggle() {
+  const { restrictInvites } = useActions();
+  const status = useChat((state) => state.status);
+  const { problem, run } = useCommand();
+  if (status === null || status.direct !== undefined) return null;
+  const isOn = status.invitesRestricted === true;
+  return (
+    <>
+      <ToggleField
+        label={t.groupInfo.restrictInvites}
+        hint={isOn ? t.groupInfo.invitesRestricted : t.groupInfo.invitesOpen}
+        checked={isOn}
+        disabled={!isAdmin(status) || !canSendToGroup(status)}
+        onChange={(wanted) => void run(() => restrictInvites({ isOn: wanted }))}
+      />
+      <FieldError message={problem} />
+    </>
+  );
+}
+
+function SafetyCheckButton() {
+  const { run } = useActions();
+  const isOffered = useChat((state) => isCommandEnabled(state, 'safety-number'));
+  return isOffered && <Button onClick={() => run('safety-number')}>{t.people.compare}</Button>;
+}
