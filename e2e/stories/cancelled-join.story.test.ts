@@ -66,6 +66,24 @@ test('a cancellation that can’t be stored is refused, and the join stays', asy
   ]);
 });
 
+test('a request with a member’s direct link, where only admins let people in, outlasts a restart and is withdrawn', async () => {
+  const [ada, ben, gus] = await openLaptops('Ada', 'Ben', 'Gus');
+  await meet('Club', ada, ben);
+  const { link } = valueOf(await peerIn(ben, 'Club').membership.makeInvite({ until: 0, uses: 1 }));
+  valueOf(await ada.request('restrictInvites', { group: ada.group('Club').ref, isOn: true }));
+  await until(() => expect(ben.status('Club').invitesRestricted).toBe(true));
+  await pasteLink(gus, link);
+  const hasAsked = () => until(() => expect(gus.manager.list()[0].phase.approval).toBe('recorded'));
+  await hasAsked();
+  await gus.quit();
+  await gus.start();
+  await hasAsked();
+  await sleep(5_000);
+  expect(waitingAt(ada)).toHaveLength(1);
+  await gus.session.startScreen.cancelJoin({ group: gus.manager.list()[0].ref });
+  await until(() => expect(waitingAt(ada)).toEqual([]));
+});
+
 async function expectNoTrace(...apps: readonly TestApp[]) {
   await sleep(60_000);
   expect([apps[0].people('Club'), apps[0].texts('Club')]).toEqual([['Ada', 'Ben'], []]);

@@ -167,6 +167,23 @@ test('two people’s invitations to one group are one card, and one Ignore ends 
   expect([invitedTo(ben), ben.ringing.size]).toEqual([[], 0]);
 });
 
+test('where only admins let people in, a person whom a member adds waits for an admin’s yes', async () => {
+  const [ada, ben, cleo] = await open('Ada', 'Ben', 'Cleo');
+  await meet('Club', ada, ben);
+  await meet('Chess', ben, cleo);
+  valueOf(await peerIn(ada, 'Club').membership.restrictInvites({ isOn: true }));
+  await until(() => expect(ben.status('Club').invitesRestricted).toBe(true));
+  const people = await addable(ben, ['Cleo'], 'Club');
+  valueOf(await requestsOf(ben).addPeople({ group: ben.group('Club').ref, people }));
+  await until(() => expect(invitedTo(cleo)).toEqual(['Club']));
+  valueOf(await answerInvitation(cleo, ['Club'], 'accept'));
+  await until(() => expect(ada.status('Club').applicants).toMatchObject([{ name: 'Cleo' }]));
+  const applicants = ada.status('Club').applicants.map(({ key }) => key);
+  valueOf(await peerIn(ada, 'Club').approvals.answerApplicants({ applicants, isAccepted: true }));
+  await cleo.untilSettled('Club');
+  await until(() => expect(awaited(ben)).toEqual([]));
+});
+
 test('an invitation can be taken back or ignored, and is bounded; a blocked person adds nobody', async () => {
   const [ada, ben] = await open('Ada', 'Ben');
   const otto = await TestApp.open('Otto');

@@ -37,6 +37,7 @@ export function RequestList(props: {
 }) {
   const { children, onAnswer, pending, problem } = props;
   const groups = useChat((state) => state.app.groups);
+  const passingOn = groups.filter((card) => card.needsAdminsYes).map(({ ref }) => ref);
   const [held, setHeld] = useState(pending);
   const [isHovered, setHovered] = useState(false);
   const [isFocused, setFocused] = useState(false);
@@ -60,8 +61,7 @@ export function RequestList(props: {
   };
   const groupOf = ({ group }: JoinRequest): string =>
     groups.find(({ ref }) => ref === group)?.name ?? '';
-  const isPassedOn = ({ group }: JoinRequest): boolean =>
-    groups.some(({ needsAdminsYes, ref }) => ref === group && needsAdminsYes === true);
+  const isPassedOn = ({ group }: JoinRequest): boolean => passingOn.includes(group);
   const isOneGroup = shown.every(({ group }) => group === first.group);
   const hiddenCount = pending.length - pendingAmong(shown).length;
   const isOne = shown.length === 1;
@@ -83,8 +83,7 @@ export function RequestList(props: {
             ? t.nearby.wantsIn(bidiIsolate(nameOf(first)), groupOf(first))
             : t.nearby.wantIn(shown.length, isOneGroup ? groupOf(first) : '')}
         </strong>{' '}
-        <p>{problem ?? hintFor(shown)}</p>
-        {shown.some(isPassedOn) && <p>{t.nearby.adminsDecide}</p>}
+        <p>{problem ?? hintFor(shown, shown.some(isPassedOn))}</p>
         {hiddenCount > 0 && (
           <Button
             look="link"
@@ -142,7 +141,8 @@ function useIsSettled(value: string): boolean {
   return settled === value;
 }
 
-function hintFor(requests: readonly JoinRequest[]): string {
+function hintFor(requests: readonly JoinRequest[], passesOn: boolean): string {
+  if (passesOn) return `${hintFor(requests, false)} ${t.nearby.adminsDecide}`;
   if (requests.every(({ by }) => by === 'link')) return t.nearby.unproven;
   if (requests.some(({ by }) => by === 'link')) return t.nearby.compareSome;
   return requests.length === 1 ? t.nearby.compare : t.nearby.compareAll;
