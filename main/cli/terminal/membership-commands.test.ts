@@ -42,7 +42,8 @@ test.each([
 
 test('/code names one address, as --seed takes it', async () => {
   const address = '192.168.1.5:6002,172.17.0.1:6002';
-  const peer = { membership: { makeJoinCode: async () => ok({ address, code: 'K7QF' }) } };
+  const membership = { makeJoinCode: async () => ok({ address, code: 'K7QF' }) };
+  const peer = { membership, status: () => ({}) };
   const [line] = await MEMBERSHIP_COMMANDS['/code'](peer, '');
   expect(line).toMatch(/ --seed 192\.168\.1\.5:6002 --code K7QF$/);
 });
