@@ -16,7 +16,7 @@ import {
   writeMessages,
 } from './protocol/wire/entry-codec.ts';
 import { readSubscriptions, type SignedSubscription, writeSubscriptions } from './push/section.ts';
-import { mailKeysLayout } from './record/layouts/members.ts';
+import { mailKeysLayout, weeklyBoxLayout } from './record/layouts/members.ts';
 import type { MailKeys } from './record/mailbox.ts';
 import { APPLICATION } from './record/record-types.ts';
 import { decodeRecord } from './record/record.ts';
@@ -45,6 +45,7 @@ export function encodeApplication(application: Application): Uint8Array {
   writeSubscriptions(w, signed === undefined ? [] : [signed]);
   w.u8(Number(greetings.length > 0));
   if (greetings.length > 0) writeMessages(w, greetings);
+  if (keys !== undefined) weeklyBoxLayout.write(w, { weeklyBox: keys.weeklyBox });
   return w.take();
 }
 
@@ -52,12 +53,15 @@ export function encodeApplication(application: Application): Uint8Array {
 export function applicationIn(body: Uint8Array): Application | null {
   const record = decodeRecord(body);
   if (record?.type !== APPLICATION) return null;
-  return decodeWhole(record.content, (r) => ({
-    member: readMember(r),
-    isLearner: r.flag(),
-    firstMessage: readFirstMessage(r),
-    keys: r.flag() ? mailKeysLayout.read(r) : undefined,
-    signed: readSubscriptions(r)[0],
-    greetings: r.flag() ? readMessages(r) : [],
-  }));
+  return decodeWhole(record.content, (r) => {
+    const { keys, ...rest } = {
+      member: readMember(r),
+      isLearner: r.flag(),
+      firstMessage: readFirstMessage(r),
+      keys: r.flag() ? mailKeysLayout.read(r) : undefined,
+      signed: readSubscriptions(r)[0],
+      greetings: r.flag() ? readMessages(r) : [],
+    };
+    return { ...rest, keys: keys && { ...keys, ...weeklyBoxLayout.read(r) } };
+  });
 }

@@ -1,6 +1,7 @@
 /** Switches lost devices on again. None may read what a device has written after it had heard of the lock-out. */
 import { openSettingsStore } from '../../main/groups/settings/settings-store.ts';
 import type { PeerEvent } from '../../main/peer/peer-event.ts';
+import { weeklySealersIn } from '../../main/peer/mailbox/scenarios/testing/weekly-sealers.ts';
 import { Sealer } from '../../main/peer/sealing/envelope.ts';
 import { mailIdentityOf } from '../../main/peer/sealing/mail-identity.ts';
 import { payloadOf } from '../../shared/record/payload.ts';
@@ -35,7 +36,7 @@ export async function switchOnLostDevices(club: Club): Promise<boolean> {
   const beside = club.active.flatMap(({ kind, name }) => (kind === 'laptop' ? name : []));
   for (const device of lost) {
     device.wasSwitchedOn = true;
-    readMail(club, device);
+    await readMail(club, device);
     // A device that hears of its retirement forgets the group before its window is looked at.
     open(device).onPeerEvent = (event) => textsIn(event).forEach((text) => device.seen.add(text));
     await act(club, { kind: 'visit', on: device.name, beside: beside.slice(0, 1) });
@@ -59,14 +60,15 @@ export async function writeEverywhere(club: Club, device: Device): Promise<void>
 }
 
 /** The app stops reading mail at its exclusion, so this tries the device's keys on all that the relays hold. */
-function readMail(club: Club, { folder, logger, seen }: Device): void {
+async function readMail(club: Club, { folder, logger, seen }: Device): Promise<void> {
   const settings = openSettingsStore(folder, logger);
   const events = [...RELAYS, SERVER_RELAY].flatMap((url) => relayAt(url).events);
   const envelopes = [...new Set(events.map(({ content }) => content))];
   for (const { ref } of settings.groups()) {
     const sealer = new Sealer(mailIdentityOf(identityOf(settings.folderOf(ref))));
+    const weekly = await weeklySealersIn(settings.folderOf(ref));
     for (const envelope of envelopes) {
-      const opened = sealer.open(Buffer.from(envelope, 'base64'));
+      const opened = sealer.open(Buffer.from(envelope, 'base64'), weekly);
       if (!opened.ok) continue;
       const content = Buffer.from(opened.value.content).toString('latin1');
       for (const { text } of [...club.texts, ...club.directTexts])

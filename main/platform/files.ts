@@ -1,8 +1,8 @@
 /** `Files` on node:fs. */
 import * as fs from 'node:fs/promises';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
 import type { Files, OpenFile, OpenMode } from '../peer/platform/files.ts';
-import { writeFileAtomically } from './fs/atomic-write.ts';
+import { removeAbandonedParts, writeFileAtomically } from './fs/atomic-write.ts';
 import { documents } from './fs/json-documents.ts';
 import { makePrivateFolder } from './fs/private-folder.ts';
 import { retryWhileBusy } from './fs/retry-busy.ts';
@@ -33,7 +33,11 @@ export const files: Files = {
   read: (path) => fs.readFile(path),
   readText: (path) => fs.readFile(path, 'utf8'),
   write: (path, bytes) => fs.writeFile(path, bytes, { mode: FILE_MODE }),
-  writeAtomically: (path, text) => writeFileAtomically(path, [text]),
+  async writeAtomically(path, text) {
+    await writeFileAtomically(path, [text]);
+    // What a crash has left may hold a key that is erased by now.
+    await removeAbandonedParts(dirname(path), (await fs.stat(path)).mtimeMs);
+  },
   async stat(path) {
     const { ctimeMs, ino, mtimeMs, size } = await fs.stat(path);
     return { size, modifiedAt: mtimeMs, version: `${ino} ${size} ${ctimeMs}` };

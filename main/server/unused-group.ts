@@ -3,6 +3,7 @@ import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import { decodeRoots, groupOf } from '../peer/keys/group-id.ts';
+import { WEEKLY_KEYS_FILE } from '../peer/mailbox/weekly-keys.ts';
 import { DATABASE_FILE } from '../peer/storage/file-names.ts';
 import type { StoredState } from '../peer/storage/log-store.ts';
 import { fsyncPath } from '../platform/fs/fsync.ts';
@@ -11,7 +12,7 @@ import { hexOf } from '../util/bytes.ts';
 import { BLOB_FOLDER } from '../peer/files/file-sharing.ts';
 
 /** The database comes last, so that the next start completes an interrupted run. */
-const GROUP_FILES = ['mailbox.json', BLOB_FOLDER, `${DATABASE_FILE}-wal`, DATABASE_FILE];
+const GROUP_FILES = ['mailbox.json', WEEKLY_KEYS_FILE, BLOB_FOLDER, `${DATABASE_FILE}-wal`, DATABASE_FILE];
 
 /** `origin` is hex. */
 export function holdsGroup({ group }: StoredState, origin: string): boolean {

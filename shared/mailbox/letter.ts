@@ -145,6 +145,14 @@ export function recordsIn({
   return [...entries.filter((entry) => entry.kind === 'message' && !isHole(entry)), ...messages];
 }
 
+/** Whether a letter has no record, and no key that opens one. Only such a letter may be sealed for lasting keys. */
+export function isBare(letter: Letter): boolean {
+  const { blobs, holes, welcome } = letter;
+  const { answer = null, confirmation = null, deletions = [] } = holes ?? {};
+  const parts = [welcome, blobs?.pointer ?? null, answer, confirmation];
+  return recordsIn(letter).length + deletions.length === 0 && parts.every((part) => part === null);
+}
+
 export function encodeLetter(letter: Letter): Uint8Array {
   const w = new ByteWriter();
   w.bytes(letter.groupId);

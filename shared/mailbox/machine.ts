@@ -369,6 +369,11 @@ export class MailMachine {
     });
   }
 
+  /** The letters so far may be sealed for a weekly key that this device has erased. */
+  onOutdatedKey(device: MailDeviceInfo): void {
+    this.#progressOf(device).missedUpTo = this.#state.clock;
+  }
+
   /** A connected device has reported its commit index. */
   onHeartbeat(key: PeerKey, commit: Seq, { wall }: Now): void {
     const progress = ensureProgress(this.#state, key, commit);
@@ -437,6 +442,7 @@ export class MailMachine {
     const seeksMembers = state.receipt === 'refill' && group.devices.length === 1;
     if (group.absent.length === 0 && reportedReadSeq >= lastForwardedSeq && !seeksMembers)
       state.receipt = 'none';
+    if (situation.owesKey === true && group.devices.length > 1) this.requireReceipt('due');
     const needs = new PostingNeeds(state, group, now.wall);
     const subscriptions = this.#dueSubscriptions(now.wall);
     return new Planner(

@@ -8,6 +8,7 @@ import { shortIdOf, type SignedSubscription, subscriptionIdOf } from '../push/se
 import { shortKeyOf } from '../short-key.ts';
 import { areClubRelays } from './club-server.ts';
 import { isOnRelay, LIFETIME_MS } from './deposits.ts';
+import type { AckRange } from './letter.ts';
 import { relayListsOf } from './overlap.ts';
 import {
   CLOCK_ERROR_MS,
@@ -78,6 +79,16 @@ const hasSeq = ({ seqRanges }: Deposit, seq: Seq | null): boolean =>
 
 const isOnList = ({ relay }: Deposit, relays: readonly string[]): boolean =>
   relay !== null && relays.includes(relay);
+
+/** The authors whose pending records form no single chain, because an old copy of the device has written. */
+function branchedAuthors(pending: readonly Message[]): ReadonlySet<PeerKey> {
+  const [newest, branched] = [new Map<PeerKey, MessageId>(), new Set<PeerKey>()];
+  for (const { after, author, id } of pending) {
+    if (newest.has(author) && newest.get(author) !== after) branched.add(author);
+    newest.set(author, id);
+  }
+  return branched;
+}
 
 /** A device with its `shortKeyOf`. */
 interface Sender extends MailDeviceInfo {
@@ -271,7 +282,8 @@ export class PostingNeeds {
 
   /**
    * The need of each message of `pending`, which must be in author order. `committed` holds the last ids of the receipts' ranges, if they are
-   * in this peer's committed log. A last id that is neither committed nor pending here is newer than anything that this peer has.
+   * in this peer's committed log. A last id that is neither committed nor pending here is newer than anything that this peer has,
+   * unless it is this peer's own: an old copy may have written since it lost that record.
    */
   ofMessages(
     pending: readonly Message[],
@@ -280,18 +292,26 @@ export class PostingNeeds {
     const indexes = new Map(pending.map(({ id }, index) => [id, index]));
     const indexOf = (id: MessageId): number =>
       indexes.get(id) ?? (committed.has(id) ? -1 : Infinity);
+    const branched = branchedAuthors(pending);
+    const heldIn = ({ author, first, last }: AckRange): ((index: number) => boolean) => {
+      const [from, to] = [first === null ? -1 : indexOf(first), indexOf(last)];
+      if (to === Infinity && author === this.#group.self) return () => false;
+      if (to === Infinity || !branched.has(author)) return (index) => index >= from && index <= to;
+      const branch = new Set<number>();
+      for (let at = to; at >= Math.max(0, from); at = indexes.get(pending[at]?.after ?? '') ?? -1)
+        branch.add(at);
+      return (index) => branch.has(index);
+    };
     const held = this.#absent.map(({ progress }) => {
-      const ranges = progress.ackRanges.map(
-        ({ author, first, last }) =>
-          [author, { from: first === null ? -1 : indexOf(first), to: indexOf(last) }] as const,
-      );
-      return new Map(ranges);
+      const byAuthor = new Map<PeerKey, ((index: number) => boolean)[]>();
+      for (const range of progress.ackRanges)
+        byAuthor.set(range.author, [...(byAuthor.get(range.author) ?? []), heldIn(range)]);
+      return byAuthor;
     });
     return pending.map(({ author, id }, index) => {
-      const lacking = this.#absent.filter((_, position) => {
-        const range = held[position]?.get(author);
-        return range === undefined || index < range.from || index > range.to;
-      });
+      const lacking = this.#absent.filter(
+        (_, position) => held[position]?.get(author)?.some((holds) => holds(index)) !== true,
+      );
       return this.#needOf(lacking, this.#byId.get(id) ?? [], author === this.#group.self);
     });
   }

@@ -59,6 +59,8 @@ export interface PlannerInput {
   readonly claimUrgency: ClaimUrgency;
   /** This peer's blob section has a history pointer or a file request that other devices wait for. */
   readonly hasBlobNews: boolean;
+  /** No letter has announced this device's weekly key yet. Connected devices learn it only by mail too. */
+  readonly owesKey?: boolean;
   /** This peer is about to stop, so delays are skipped. */
   readonly isFlushing: boolean;
   /** The state of each relay in `MailMachine.relays`. */

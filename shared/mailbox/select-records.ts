@@ -111,7 +111,8 @@ export function withRepeats(due: Selection, spareBytes: number): LetterRecords {
 }
 
 /**
- * The ranges of pending records that a receipt acknowledges, one per author. `attached` are the pending records whose predecessors are all
+ * The ranges of pending records that a receipt acknowledges, one per author. An old copy that writes begins a second branch of its
+ * author's chain, and each branch gets a range, the newest first. `attached` are the pending records whose predecessors are all
  * present, in author order. `isPartial` means that this peer has a gap that mail can't fill; an author with `detached` records then gets
  * the contiguous range that ends with that author's newest detached record.
  */
@@ -120,9 +121,12 @@ export function ackRangesOf(
   detached: readonly Message[],
   isPartial: boolean,
 ): readonly AckRange[] {
-  const ackRanges = new Map<PeerKey, AckRange>();
-  for (const { author, id } of attached) ackRanges.set(author, { author, first: null, last: id });
-  if (!isPartial) return [...ackRanges.values()];
+  const ackRanges = new Map<PeerKey, readonly AckRange[]>();
+  for (const { after, author, id } of attached) {
+    const others = ackRanges.get(author)?.filter(({ last }) => last !== after) ?? [];
+    ackRanges.set(author, [{ author, first: null, last: id }, ...others]);
+  }
+  if (!isPartial) return [...ackRanges.values()].flat();
   const byId = new Map(detached.map((message) => [message.id, message]));
   const newest = new Map<PeerKey, Message>();
   const predecessorIds = new Set(detached.map(({ after }) => after));
@@ -134,7 +138,7 @@ export function ackRangesOf(
     let first = last;
     for (let before = byId.get(last.after ?? ''); before; before = byId.get(before.after ?? ''))
       first = before;
-    ackRanges.set(author, { author, first: first.id, last: last.id });
+    ackRanges.set(author, [{ author, first: first.id, last: last.id }]);
   }
-  return [...ackRanges.values()];
+  return [...ackRanges.values()].flat();
 }

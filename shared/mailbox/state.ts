@@ -277,6 +277,11 @@ function rewound(cursor: Cursor, to: number): Cursor {
   return { ...cursor, at, byKey };
 }
 
+/** The cursors with which the mail since this time is read again. */
+export function cursorsRewoundTo({ cursors }: MailState, time: number): MailState['cursors'] {
+  return mapValues(cursors, (cursor) => rewound(cursor, time));
+}
+
 /**
  * The state for a fork that shares the entries up to `sharedTo`. The letters so far carry another group id, so they no longer count as
  * stored. The mail since `unappliedSince` is read again, because the fork's letters among it were applied only in part.
@@ -285,7 +290,7 @@ export function stateAfterFork(state: MailState, sharedTo: Seq, unappliedSince: 
   const shared = (seq: Seq): Seq => Math.min(seq, sharedTo);
   return {
     ...state,
-    cursors: mapValues(state.cursors, (cursor) => rewound(cursor, unappliedSince)),
+    cursors: cursorsRewoundTo(state, unappliedSince),
     members: mapValues(state.members, (progress) => ({
       ...progress,
       letterAt: 0,

@@ -20,8 +20,10 @@ export interface MailKeys {
   readonly member: PeerInfo;
   /** BIP-340 key that signs its Nostr events, hex. */
   readonly nostr: string;
-  /** X25519 key, hex. */
+  /** The lasting X25519 key, hex. Nothing is sealed for it that has a message. */
   readonly box: string;
+  /** Its weekly X25519 key at the time of signing, hex; its letters announce the later ones. Stored keys may lack it. */
+  readonly weeklyBox?: string | undefined;
   /**
    * Made with the device's identity key over {@link mailKeysSignedBytes}, so that the admitting member can publish the
    * keys on its behalf.
@@ -41,5 +43,6 @@ export function mailKeysSignedBytes(keys: Omit<MailKeys, 'signature'>): Uint8Arr
   const w = new ByteWriter();
   w.bytes(encodeUtf8('lockstep mail keys\0'));
   unsignedMailKeys.write(w, keys);
+  if (keys.weeklyBox !== undefined) w.key(keys.weeklyBox);
   return w.take();
 }

@@ -68,6 +68,7 @@ import {
 import {
   admissionLayout,
   mailKeysLayout,
+  weeklyBoxLayout,
   memberWithoutAddress,
   recordedInvite,
   sealedSubscription,
@@ -465,7 +466,7 @@ export const MAILBOX = define(80, 'admin-or-direct', {
 /** Publishes or withdraws a device's mail keys. */
 export const MAILBOX_KEY = define(81, 'member', {
   traits: ['bookkeeping', 'welcome'],
-  layout: struct({ keys: orNull(last(mailKeysLayout)) }),
+  layout: struct({ keys: orNull(last(merge(mailKeysLayout, weeklyBoxLayout))) }),
   kind: 'mailbox-key',
 });
 /** A voter's checkpoint up to a voter set that adds a voter. It lets peers that get the log only by mail trust the new voter. */

@@ -52,9 +52,8 @@ export function fragmentsOf(
 /** A letter whose signature is that of its sender. */
 export interface ReceivedLetter {
   readonly letter: Letter;
-  /** The Nostr and X25519 keys with which its envelopes came. */
+  /** The Nostr key that has signed its events. */
   readonly nostr: string;
-  readonly box: string;
   /** The ids of its events. */
   readonly events: readonly string[];
   /** The time of one of its events, on the sender's own clock. `letter.sentAt` follows the group's fastest clock. */
@@ -67,17 +66,17 @@ interface Fragment {
 }
 
 export class LetterAssembler {
-  /** The fragments of incomplete letters, keyed by the sender's keys, the letter's id and its fragment count. */
+  /** The fragments of incomplete letters, keyed by the sender's Nostr key, the letter's id and its fragment count. */
   readonly #incomplete = new Map<string, Map<number, Fragment>>();
 
   /** Returns the letter that this envelope completes, if that is well-formed and signed. */
   add(
     { author, createdAt, id: event }: Pick<RelayEvent, 'author' | 'createdAt' | 'id'>,
-    { box, content }: OpenedEnvelope,
+    { content }: Pick<OpenedEnvelope, 'content'>,
   ): ReceivedLetter | null {
     const [index = 0, count = 0] = content.subarray(ID_BYTES, HEADER_BYTES);
     if (index >= count || count > FRAGMENTS_MAX) return null;
-    const key = `${author}${box}${hexOf(content.subarray(0, ID_BYTES))}${count}`;
+    const key = `${author}${hexOf(content.subarray(0, ID_BYTES))}${count}`;
     const fragments = this.#incomplete.get(key) ?? new Map<number, Fragment>();
     fragments.set(index, { event, bytes: content.subarray(HEADER_BYTES) });
     if (fragments.size < count) {
@@ -98,7 +97,6 @@ export class LetterAssembler {
     return {
       letter,
       nostr: author,
-      box,
       events: all.map((fragment) => fragment.event),
       postedAt: createdAt,
     };

@@ -64,7 +64,7 @@ async function adaAndEve() {
       const opened = sealer.open(outgoing.content);
       const received = opened.ok ? assembler.add({ author: '', id: '' }, opened.value) : null;
       if (received !== null) posted.push(received.letter);
-      ada.box = received?.box ?? ada.box;
+      ada.box = opened.ok ? opened.value.box : ada.box;
       return { id: randomUUID(), storedAt: RELAYS };
     },
     lacks: () => Promise.resolve(null),
@@ -97,6 +97,7 @@ async function adaAndEve() {
       const keys = signedMailKeys(
         { ...(box === eve.box ? eve : mailIdentityOf(identity)), box, identity },
         { ...sender, key: identity.publicKey },
+        box,
       );
       const admission = admissionFromBearerInvite(bearerInvite, identity.publicKey);
       deliver(

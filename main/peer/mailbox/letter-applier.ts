@@ -65,12 +65,12 @@ export class LetterApplier {
     this.#deps = deps;
   }
 
-  /** Whether a letter comes from a current member, under the keys that it has published. */
-  isFromMember({ box, letter, nostr }: ReceivedLetter): boolean {
+  /** Whether a letter comes from a current member, under the Nostr key that it has published. */
+  isFromMember({ letter, nostr }: ReceivedLetter): boolean {
     const { directories, group } = this.#deps;
     const { key } = letter.sender;
     const device = directories.mail.deviceOf(key);
-    return device?.nostr === nostr && device.box === box && group.roster.isAuthorised(key);
+    return device?.nostr === nostr && group.roster.isAuthorised(key);
   }
 
   /** The caller has authenticated the senders. */

@@ -175,6 +175,7 @@ export class LetterComposer {
       isPoster,
       canWelcome: commit > 0 && commit >= mailStore.data.coveredTo,
       readTo: blank.receipt.readTo,
+      owesKey: !mailStore.weeklyKeys.current.isAnnounced,
       isWithholding: this.#deps.missingRecords.areRightsUnknown,
       detached: new Set(detachedMessages.all().map(({ id }) => id)),
       roomBytes: envelopeCapacity(blank.recipients.length + 1) - overhead,

@@ -108,7 +108,8 @@ export class MailGroupSync {
     else if (!this.#hasPublishedKeys && isCaughtUp && !isOut && !isOptingOut) {
       this.#hasPublishedKeys = true;
       mailStore.machine.onKeysPublished(group.self);
-      void outbox.sendWithoutEvent(MAILBOX_KEY, { keys: signedMailKeys(keys, network.member) });
+      const signed = signedMailKeys(keys, network.member, mailStore.weeklyKeys.current.box);
+      void outbox.sendWithoutEvent(MAILBOX_KEY, { keys: signed });
     }
   }
 

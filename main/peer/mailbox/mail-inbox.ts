@@ -2,6 +2,7 @@
  * Opens the envelopes that the relays serve, and collects their letters until they are applied as one batch. It stores the cursors once
  * each event that they cover is either applied or held on disk.
  */
+import { isBare } from '../../../shared/mailbox/letter.ts';
 import { LATE_MS, type MailState } from '../../../shared/mailbox/state.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -9,7 +10,6 @@ import { type GroupIdentity, lineageOf } from '../keys/group-id.ts';
 import type { ParsedInviteLink } from '../keys/invite.ts';
 import type { RelayEvent } from '../network/nostr-relays.ts';
 import type { ServiceParts } from '../services/parts.ts';
-import type { Sealer } from '../sealing/envelope.ts';
 import { LetterAssembler, type ReceivedLetter } from './fragments.ts';
 import { type Awaited, HeldEvents } from './nostr/held-events.ts';
 import { welcomeTagOf } from './joining/join-request.ts';
@@ -17,6 +17,7 @@ import { groupOfWelcome } from './joining/mail-joiner.ts';
 import { WelcomeSightings } from './joining/welcome-sightings.ts';
 import type { MailIdentity } from '../sealing/mail-identity.ts';
 import type { LetterApplier } from './letter-applier.ts';
+import type { LetterSealer } from './letter-sealer.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 
@@ -28,11 +29,11 @@ export type ReadExtent = 'all' | 'reachable' | 'part';
 
 export interface MailInboxDeps extends Pick<
   ServiceParts,
-  'detachedMessages' | 'directories' | 'group' | 'logger' | 'runner'
+  'detachedMessages' | 'directories' | 'group' | 'logger' | 'recovery' | 'runner'
 > {
   readonly folder: string;
   readonly keys: MailIdentity;
-  readonly sealer: Sealer;
+  readonly letterSealer: LetterSealer;
   readonly mailStore: MailStore;
   readonly topology: MailTopology;
   readonly applier: LetterApplier;
@@ -96,9 +97,10 @@ export class MailInbox {
 
   /** Returns the events that wait for no fragment and no batch any longer. */
   #open(event: RelayEvent): readonly string[] {
-    const { group, applier, sealer } = this.#deps;
+    const { group, applier, letterSealer, mailStore } = this.#deps;
     if (this.#deps.receiveOther(event)) return [event.id];
-    const opened = sealer.open(event.content);
+    if (event.tag === null) letterSealer.learnFrom(event);
+    const opened = letterSealer.open(event);
     if (!opened.ok) {
       if (opened.error !== 'not-for-us') return [event.id];
       if (event.tag === null) this.#onUnreadable(event);
@@ -108,9 +110,11 @@ export class MailInbox {
     const received = this.#assembler.add(event, opened.value);
     if (received === null) return [];
     const { recipients, sender, sentAt, welcome } = received.letter;
+    if (!isBare(received.letter)) mailStore.weeklyKeys.mark(opened.value.openedWith, 'isUsed');
     // A welcome must have a tag, and any other letter must have none.
     if ((welcome === null) !== (event.tag === null)) return received.events;
     if (sender.key === group.self && this.#deps.hasWritten(sentAt)) return received.events;
+    if (welcome !== null && event.tag === this.welcomeTag) letterSealer.learnFrom(event);
     const isLetterOrOwnWelcome = welcome === null || event.tag === this.welcomeTag;
     if (!isLetterOrOwnWelcome && !recipients.includes(shortKeyOf(group.self))) {
       if (applier.isFromMember(received)) this.#welcomes.add(event, received);
@@ -123,9 +127,14 @@ export class MailInbox {
     return [];
   }
 
-  /** Handles a member's envelope that was not sealed for this device, because the sender did not know its keys yet. */
+  /** Handles a member's envelope that has no box for any key of this device: its sender did not know this device, or its weekly key. */
   #onUnreadable({ author, createdAt }: RelayEvent): void {
-    const { directories, group, mailStore, topology } = this.#deps;
+    const { directories, group, keys, mailStore, recovery, topology } = this.#deps;
+    // This folder is an old copy, and the letter may have numbers that it lacks.
+    if (author === keys.nostr && createdAt > mailStore.weeklyKeys.knownSince) {
+      recovery.dispatch({ kind: 'doubted', why: 'restored', since: mailStore.weeklyKeys.knownSince });
+      mailStore.requireReceipt('refill');
+    }
     const sender = topology.otherDevices.find(({ nostr }) => nostr === author);
     const selfDevice = directories.mail.deviceOf(group.self);
     if (sender !== undefined && selfDevice !== null && createdAt > selfDevice.publishedAt)

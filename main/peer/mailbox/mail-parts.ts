@@ -20,6 +20,7 @@ import { JoinRefusalMail } from './joining/join-refusal-mail.ts';
 import { isReturning } from './joining/returning.ts';
 import { composeWelcome } from './joining/welcome.ts';
 import { LetterComposer } from './letter-composer.ts';
+import { LetterSealer } from './letter-sealer.ts';
 import { MailFeed } from './mail-feed.ts';
 import { type MailIdentity, mailIdentityOf } from '../sealing/mail-identity.ts';
 import { MailInbox } from './mail-inbox.ts';
@@ -80,7 +81,9 @@ interface CommonDeps
   extends RunningMailboxDeps, Pick<MailContext, 'relays' | 'mailStore' | 'topology'> {
   readonly closed: AbortSignal;
   readonly keys: MailIdentity;
+  /** Has the lasting key, for what has no message. */
   readonly sealer: Sealer;
+  readonly letterSealer: LetterSealer;
 }
 
 /** The parts that answer joining and excluded peers. */
@@ -99,6 +102,7 @@ export interface MailParts extends AdmissionParts {
   readonly groupSync: MailGroupSync;
   readonly inbox: MailInbox;
   readonly introductions: Introductions;
+  readonly letterSealer: LetterSealer;
   readonly mailedLog: MailedLog;
   readonly poster: MailPoster;
   readonly transfers: FileServerTransfers;
@@ -116,7 +120,8 @@ export function assembleMail(
   const { onChange, relays, pushSender, mailStore, topology } = context;
   const keys = mailIdentityOf(identity);
   const sealer = new Sealer(keys);
-  const common: CommonDeps = { ...deps, closed, keys, relays, sealer, mailStore, topology };
+  const letterSealer = new LetterSealer({ keys, sealer, mailStore, topology });
+  const common: CommonDeps = { ...deps, closed, keys, relays, sealer, letterSealer, mailStore, topology };
 
   const pushSubscriptions = new PushSubscriptionStore(common);
   const composer = new LetterComposer(common);
@@ -196,6 +201,7 @@ export function assembleMail(
     groupSync: new MailGroupSync(common),
     inbox,
     introductions,
+    letterSealer,
     mailedLog,
     poster,
     transfers,

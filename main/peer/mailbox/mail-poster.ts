@@ -13,12 +13,13 @@ import { must } from '../../../shared/util/assert.ts';
 import { Alarm, monotonicNow } from '../../util/clock.ts';
 import type { Guard } from '../../util/guard.ts';
 import type { OutgoingEvent, Relays } from '../network/nostr-relays.ts';
-import { envelopeCapacity, type Sealer } from '../sealing/envelope.ts';
+import { envelopeCapacity } from '../sealing/envelope.ts';
 import type { MissingRecords } from '../group/missing-records.ts';
 import type { HoleFiller } from '../services/hole-filler.ts';
 import type { FileServerTransfers } from './file-servers/transfers.ts';
 import { fragmentsOf } from './fragments.ts';
 import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
+import type { LetterSealer, Seal } from './letter-sealer.ts';
 import type { MailIdentity } from '../sealing/mail-identity.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
@@ -37,7 +38,7 @@ export interface MailPosterDeps {
   readonly relays: Relays;
   readonly pushSender: MailPushSender;
   readonly topology: MailTopology;
-  readonly sealer: Sealer;
+  readonly letterSealer: LetterSealer;
   readonly mailStore: MailStore;
   readonly availabilityOf: (relay: string) => RelayAvailability;
   /** Called once a relay has stored a letter. */
@@ -58,12 +59,17 @@ interface OutgoingLetter {
   readonly letter: Letter;
   readonly fragments: readonly Uint8Array[];
   readonly devices: readonly MailDevice[];
+  readonly seal: Seal;
   readonly tag: string | null;
   readonly pushes: PendingClaim;
 }
 
 function isAddressed({ recipients }: Letter, { member }: MailDevice): boolean {
   return recipients.includes(shortKeyOf(member.key));
+}
+
+function isForAll({ task }: PostJob): boolean {
+  return task !== 'welcome' && task !== 'copy';
 }
 
 export class MailPoster {
@@ -230,6 +236,7 @@ export class MailPoster {
     else outgoing.pushes.onRefused();
     mailStore.scheduleSave();
     if (!isStored) return false;
+    if (isForAll(outgoing.job)) mailStore.weeklyKeys.mark(outgoing.seal.box, 'isAnnounced');
     this.#deps.transfers.onPosted(outgoing.letter);
     this.#deps.holeFiller.onPosted(outgoing.letter.holes);
     onStored();
@@ -237,8 +244,9 @@ export class MailPoster {
   }
 
   async #prepare(first: PostPlan): Promise<OutgoingLetter | null> {
-    const { composer, keys, pushSender, sealer, topology, transfers, mailStore } = this.#deps;
-    await sealer.prepare(topology.devices.map(({ box }) => box));
+    const { composer, keys, letterSealer, pushSender, topology, transfers, mailStore } = this.#deps;
+    // The letter announces the new key at no cost.
+    if (isForAll(first.job)) await mailStore.weeklyKeys.replaceIfOld();
     const planned = await this.#plan(first);
     if (planned === null || planned.job.relays.join() !== first.job.relays.join()) return null;
     const { job } = planned;
@@ -250,11 +258,11 @@ export class MailPoster {
     const { areRightsUnknown } = this.#deps.missingRecords;
     const subscriptions = areRightsUnknown ? null : mailStore.machine.subscriptionsFor(job, now());
     const push = { ...NO_PUSHES, ...subscriptions, canPush: pushSender.canPush };
-    const isForAll = job.task !== 'welcome' && job.task !== 'copy';
     // The pointer to a sealed history has its key.
-    const due = transfers.addSection({ ...composed, push }, isForAll && !areRightsUnknown);
+    const due = transfers.addSection({ ...composed, push }, isForAll(job) && !areRightsUnknown);
     const filled = job.kind === 'records' ? await composer.fillPadding(due, job.selection) : due;
-    const holes = await this.#deps.holeFiller.sectionForLetter(isForAll);
+    const holes = await this.#deps.holeFiller.sectionForLetter(isForAll(job));
+    const seal = await letterSealer.prepare({ ...filled, holes }, topology.otherDevices);
     const pushes = await pushSender.claim(job, filled);
     const { sentAt, wantsRefill } = mailStore.machine.begin(job, now());
     this.#firstSentAt = Math.min(this.#firstSentAt, sentAt);
@@ -267,7 +275,7 @@ export class MailPoster {
     if (welcomed === undefined) return null;
     const tag = welcomed && mailStore.welcomeTagFor(welcomed);
     const fragments = fragmentsOf(letter, keys.identity, envelopeCapacity(devices.length + 1));
-    return { job, letter, devices, tag, fragments, pushes };
+    return { job, letter, devices, seal, tag, fragments, pushes };
   }
 
   #compose({ job, snapshot }: PostPlan): Promise<Letter | null> {
@@ -282,16 +290,14 @@ export class MailPoster {
     return composer.withEntries({ ...snapshot.blank, messages }, carried);
   }
 
-  #seal({ devices, fragments, letter, tag }: OutgoingLetter, index: number): OutgoingEvent | null {
-    const { keys, topology, sealer } = this.#deps;
+  #seal({ devices, fragments, letter, seal, tag }: OutgoingLetter, index: number): OutgoingEvent | null {
+    const { keys, topology } = this.#deps;
     const members = new Set(topology.devices.map(({ member }) => member.key));
-    const boxes = devices.filter(({ member }) => members.has(member.key)).map(({ box }) => box);
+    const recipients = devices.filter(({ member }) => members.has(member.key));
     // A refill request is posted even for nobody, so that members unknown here notice this device.
-    if ((boxes.length === 0 && !letter.receipt.wantsRefill) || topology.relays.length === 0)
+    if ((recipients.length === 0 && !letter.receipt.wantsRefill) || topology.relays.length === 0)
       return null;
-    // The envelope is also sealed for its sender, so that a peer whose data folder was restored can read back what it has lost.
     const fragment = must(fragments[index], 'the fragment index is in range');
-    const content = sealer.seal(fragment, [keys.box, ...boxes]);
-    return { signer: keys.signer, tag, content };
+    return { signer: keys.signer, tag, content: seal.seal(fragment, recipients) };
   }
 }

@@ -7,7 +7,9 @@ import { runtime, type Timer } from '#platform/runtime';
 import type { MailDevice } from '../../../shared/mailbox/directory.ts';
 import { MailMachine } from '../../../shared/mailbox/machine.ts';
 import {
+  CLOCK_ERROR_MS,
   count,
+  cursorsRewoundTo,
   type Deposit,
   DEVICE_PROGRESS,
   type DeviceProgress,
@@ -17,6 +19,7 @@ import {
   key,
   MAIL_STATE,
   type MailState,
+  RETENTION_MS,
   stateAfterFork,
 } from '../../../shared/mailbox/state.ts';
 import type { InviteKey, MessageId, PeerError, PeerKey, Seq } from '../../../shared/model.ts';
@@ -37,6 +40,7 @@ import * as v from 'valibot';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { welcomeTagOf } from './joining/join-request.ts';
 import { StateWriter } from '../../util/state-writer.ts';
+import { readWeeklyKeys, type WeeklyKey, WeeklyKeys } from './weekly-keys.ts';
 
 const FILE = 'mailbox.json';
 /** Changes within this time share one write. */
@@ -118,6 +122,10 @@ const STATE = v.object({
   protocol: v.optional(count, UNNAMED_PROTOCOL),
   /** The highest protocol number in each device's letters. */
   protocols: v.optional(v.record(key, count), () => ({})),
+  /** By Nostr key: the weekly key in that device's newest envelope, and the time of its event. */
+  announcedKeys: v.optional(v.record(key, v.object({ box: key, at: count })), () => ({})),
+  /** When this device has last sealed a letter for weekly keys. */
+  sealedAt: v.optional(count, 0),
 });
 
 /** Maps field names of the state, a member and a deposit to their keys in the file, which released versions read. */
@@ -181,6 +189,8 @@ function fresh(groupId: string): MailData {
     toldAt: {},
     protocol: 0,
     protocols: {},
+    announcedKeys: {},
+    sealedAt: 0,
   };
 }
 
@@ -256,6 +266,7 @@ interface LoadOptions {
  */
 export class MailStore {
   readonly machine: MailMachine;
+  readonly weeklyKeys: WeeklyKeys;
   /** Set if the file was damaged. The user's settings are lost then, and the caller has to fall back to cautious ones. */
   readonly damage: PeerError | null;
   /** An older version has left a doubt about the log. */
@@ -268,20 +279,21 @@ export class MailStore {
   #writing: Promise<unknown> = Promise.resolve();
 
   private constructor(
-    path: string,
-    file: StateFile<Stored>,
+    folder: string,
+    [file, weeklyKeys]: readonly [StateFile<Stored>, readonly WeeklyKey[]],
     group: LoadedGroup,
     writer: StateWriter,
   ) {
     const stored = file.kind === 'read' ? file.data : null;
     this.damage = file.kind === 'damaged' ? file.warning : null;
-    this.#path = file.kind === 'damaged' && !file.isSetAside ? null : path;
+    this.#path = file.kind === 'damaged' && !file.isSetAside ? null : files.join(folder, FILE);
     this.#writer = writer;
     const data = stored === null ? fresh(hexOf(group.id)) : migrated(stored);
     this.#data = data.group === hexOf(group.id) ? data : afterFork(data, group);
     this.wasUnconfirmed = this.#data.isUnconfirmed;
     this.#data.isUnconfirmed = false;
     this.machine = new MailMachine(this.#data);
+    this.weeklyKeys = new WeeklyKeys(folder, weeklyKeys, writer, () => this.#data.stamp);
   }
 
   static async load(
@@ -290,8 +302,11 @@ export class MailStore {
     logger: Logger,
     { fork = null, writer = StateWriter.withoutRetries(logger) }: LoadOptions = {},
   ): Promise<MailStore> {
-    const file = await readLargeStateFile({ folder, name: FILE, schema: FILE_CONTENT, logger });
-    return new MailStore(files.join(folder, FILE), file, { id, fork }, writer);
+    const stored = await Promise.all([
+      readLargeStateFile({ folder, name: FILE, schema: FILE_CONTENT, logger }),
+      readWeeklyKeys(folder),
+    ]);
+    return new MailStore(folder, stored, { id, fork }, writer);
   }
 
   get data(): Readonly<MailData> {
@@ -370,12 +385,36 @@ export class MailStore {
       this.#update({ protocols: { ...protocols, [device]: protocol } });
   }
 
-  /** Call with this app's protocol number. After an update it asks for the letters that the earlier app could not apply. */
+  /** `at` is the time of the event in which the device with this Nostr key has named the key. */
+  trackWeeklyKey(nostr: string, box: string, at: number): void {
+    const knownAt = this.#data.announcedKeys[nostr]?.at ?? 0;
+    // The device's clock may have been far ahead.
+    if (at <= knownAt && knownAt <= wallNow() + 2 * CLOCK_ERROR_MS) return;
+    this.#data.announcedKeys[nostr] = { box, at };
+    this.scheduleSave();
+  }
+
+  trackSealed(): void {
+    this.#update({ sealedAt: wallNow() });
+  }
+
+  /** The newest that is known; undefined if the device has named none. */
+  weeklyKeyOf({ box, nostr, weeklyBox }: MailDevice): string | undefined {
+    const announced = this.#data.announcedKeys[nostr]?.box;
+    return announced === undefined || announced === box ? weeklyBox : announced;
+  }
+
+  /**
+   * Call with this app's protocol number. After an update it reads the latest letters again, and asks for those that the earlier app could
+   * not apply.
+   */
   readAs(protocol: number): void {
     const before = this.#data.protocol;
     this.#data.protocol = protocol;
     const hasReadMail = Object.keys(this.#data.cursors).length > 0;
-    if (before < protocol && hasReadMail) this.requireReceipt('refill');
+    if (before >= protocol || !hasReadMail) return;
+    this.#data.cursors = cursorsRewoundTo(this.#data, wallNow() - RETENTION_MS);
+    this.requireReceipt('refill');
   }
 
   trackTold(device: PeerKey, at: number): void {
@@ -495,7 +534,7 @@ export class MailStore {
 
   /** Saves for the last time. A post that ends later must not write into a folder that is deleted, or reopened on a fork. */
   close(): Promise<unknown> {
-    const saved = this.save();
+    const saved = Promise.all([this.save(), this.weeklyKeys.close()]);
     this.#path = null;
     return saved;
   }

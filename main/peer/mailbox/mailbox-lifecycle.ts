@@ -324,6 +324,8 @@ export class MailboxLifecycle {
     // The group may switch again while the running mailbox starts or stops.
     while (!this.#isClosed && (this.#running !== null) !== this.shouldRun)
       await (this.#running === null ? this.#start(mailStore) : this.#stop(this.#running));
+    // Nothing replaces or erases the keys while the mailbox does not run.
+    if (!this.#isClosed && this.#running === null && !this.awaitsConsent) await mailStore.weeklyKeys.eraseAll();
     this.#context.onChange();
   }
 
@@ -351,6 +353,7 @@ export class MailboxLifecycle {
           onChange();
         },
       }),
+      this.createWeeklyKey(mailStore),
     ]);
     if (this.#isClosed) return;
     const relays = guardedRelays(pool, this.#deps.guard);
@@ -363,6 +366,12 @@ export class MailboxLifecycle {
     };
     this.#running = new RunningMailbox(this.#deps, { ...context, mailStore, relays, pushSender });
     this.#hasWithdrawn = false;
+  }
+
+  /** Does nothing if there is one. */
+  createWeeklyKey({ weeklyKeys }: MailStore): Promise<void> {
+    const { directories, group } = this.#deps;
+    return weeklyKeys.createIfMissing(!directories.mail.hasKeys(group.self));
   }
 
   /** Withdraws this device's mail keys, so that other members are not told that their messages await a peer that won't fetch them. */

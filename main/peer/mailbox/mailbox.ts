@@ -14,6 +14,7 @@ import { decodeValue, encodeValue, MAILBOX_KEY } from '../../../shared/record/re
 import type { Situation } from '../../../shared/recovery/stance.ts';
 import type { MailboxStatus, MailDelivery, ServerProbe } from '../../../shared/status/mailbox.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { must } from '../../../shared/util/assert.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { ApprovalNews } from '../commands/approvals.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
@@ -115,8 +116,11 @@ export class Mailbox implements StatusExtension {
   async ownKeys(): Promise<Uint8Array> {
     const { mailIdentityOf, signedMailKeys } = await import('../sealing/mail-identity.ts');
     const { identity, network } = this.#deps;
+    const mailStore = must(await this.#mailboxLifecycle.loadMailStore(), 'the group is known');
+    await this.#mailboxLifecycle.createWeeklyKey(mailStore);
+    const { box } = mailStore.weeklyKeys.current;
     return encodeValue(MAILBOX_KEY, {
-      keys: signedMailKeys(mailIdentityOf(identity), network.member),
+      keys: signedMailKeys(mailIdentityOf(identity), network.member, box),
     });
   }
 

@@ -289,6 +289,13 @@ export class RunningMailbox {
     return this.#storing;
   }
 
+  async #keepKeySchedule(): Promise<void> {
+    const { feed, inbox, letterSealer } = this.#parts;
+    const isRead = this.hasReadMail && monotonicNow() >= feed.readingUntil && !inbox.hasUnapplied;
+    const waitMs = await letterSealer.keepSchedule(isRead);
+    if (waitMs < Infinity && !this.#abort.signal.aborted) this.#alarm.within(waitMs);
+  }
+
   async #postWhatIsDue(isForced: boolean): Promise<void> {
     const { onBacklogApplied, onChange, mailStore, topology } = this.#context;
     const { admitter, bans, transfers, poster, joinPushPoster, mailedLog, refusals } = this.#parts;
@@ -302,6 +309,8 @@ export class RunningMailbox {
       // subscription must supersede it.
       this.renewSubscription();
       groupSync.update();
+      await this.#keepKeySchedule();
+      if (this.#abort.signal.aborted) return;
       this.#parts.exclusionNotices.post();
       this.#parts.introductions.post();
       if (this.hasReadMail) this.#deps.guard(() => this.#context.pushSender.resume());

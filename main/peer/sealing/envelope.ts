@@ -7,6 +7,7 @@
  * In an old envelope that waits on a relay, a box may use the nonce with its last bit flipped.
  */
 import { crypto } from '#platform/crypto';
+import { isLowOrderKey } from '../../../shared/mailbox/low-order-keys.ts';
 import { ByteReader } from '../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
@@ -69,13 +70,24 @@ export interface SealOptions {
 export interface OpenedEnvelope {
   /** The sender's X25519 key, hex. Only its holder can have boxed the key. */
   readonly box: string;
+  /** The recipient's key that has opened it. */
+  readonly openedWith: string;
   readonly content: Uint8Array;
+}
+
+/** The sender's X25519 key, hex; null if this is no envelope. */
+export function senderBoxOf(envelope: Uint8Array): string | null {
+  const r = new ByteReader(envelope);
+  const [version, box] = [r.u8(), r.key()];
+  return r.error === null && version === VERSION ? box : null;
 }
 
 /** Seals and opens with one device's X25519 key. */
 export class Sealer {
   readonly #ownKeys: Pick<MailIdentity, 'box' | 'boxSecret'>;
   readonly #sharedKeyCache = new Map<string, Uint8Array | null>();
+  /** The position of the last box that opened. Senders list the recipients in one order, so the next is nearby. */
+  #lastPosition = 0;
 
   constructor(own: Pick<MailIdentity, 'box' | 'boxSecret'>) {
     this.#ownKeys = own;
@@ -124,28 +136,41 @@ export class Sealer {
     return w.take();
   }
 
-  /** `not-for-us`: well-formed, but without a box for this device. */
-  open(envelope: Uint8Array): Result<OpenedEnvelope, 'malformed' | 'not-for-us'> {
-    const r = new ByteReader(envelope);
-    const version = r.u8();
-    const box = r.key();
+  /** `others` have further keys of this device. `not-for-us`: well-formed, but without a box for any of them. */
+  open(
+    envelope: Uint8Array,
+    others: readonly Sealer[] = [],
+  ): Result<OpenedEnvelope, 'malformed' | 'not-for-us'> {
+    const box = senderBoxOf(envelope);
+    const r = new ByteReader(envelope.subarray(1 + KEY_BYTES));
     const nonce = r.bytes(NONCE_BYTES);
     const boxes = Array.from({ length: r.count(r.u8(), BOX_BYTES) }, () => r.bytes(BOX_BYTES));
-    const shared = r.error === null && version === VERSION ? this.#sharedKey(box) : null;
-    if (shared === null) return err('malformed');
-    for (const boxNonce of [nonce, flippedNonce(nonce)]) {
-      for (const boxedKey of boxes) {
-        const key = openSecretbox(shared, boxNonce, boxedKey);
-        if (key === null) continue;
-        const plaintext = openSecretbox(key, nonce, r.bytes(r.remaining));
-        if (plaintext === null) return err('malformed');
-        const padded = new ByteReader(plaintext);
-        const content = padded.bytes(padded.u32());
-        return padded.error === null ? ok({ box, content }) : err('malformed');
-      }
-    }
+    if (box === null || r.error !== null || isLowOrderKey(box)) return err('malformed');
+    const distanceOf = (position: number): number => Math.abs(position - this.#lastPosition);
+    const nearestFirst = [...boxes.entries()].sort(([a], [b]) => distanceOf(a) - distanceOf(b));
+    const attempts = [
+      { boxNonce: nonce, sealers: [...others, this] },
+      { boxNonce: flippedNonce(nonce), sealers: [this] },
+    ];
+    for (const { boxNonce, sealers } of attempts)
+      for (const [position, boxedKey] of nearestFirst)
+        for (const sealer of sealers) {
+          const shared = sealer.#sharedKey(box);
+          const key = shared && openSecretbox(shared, boxNonce, boxedKey);
+          if (key === null) continue;
+          this.#lastPosition = position;
+          const content = unpadded(openSecretbox(key, nonce, r.bytes(r.remaining)));
+          return content ? ok({ box, openedWith: sealer.#ownKeys.box, content }) : err('malformed');
+        }
     return err('not-for-us');
   }
+}
+
+function unpadded(plaintext: Uint8Array | null): Uint8Array | null {
+  if (plaintext === null) return null;
+  const r = new ByteReader(plaintext);
+  const content = r.bytes(r.u32());
+  return r.error === null ? content : null;
 }
 
 function openSecretbox(key: Uint8Array, nonce: Uint8Array, sealed: Uint8Array): Uint8Array | null {

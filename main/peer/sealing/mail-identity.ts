@@ -1,4 +1,4 @@
-/** A device's mail keys. They are derived from its identity, which is made for one group, so nothing more is stored. */
+/** A device's lasting mail keys. They are derived from its identity, which is made for one group, so nothing more is stored. */
 import { crypto } from '#platform/crypto';
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { type MailKeys, mailKeysSignedBytes } from '../../../shared/record/mailbox.ts';
@@ -27,7 +27,7 @@ export function mailIdentityOf(identity: Identity): MailIdentity {
 }
 
 /** The public keys, signed for a MAILBOX_KEY record or a join request. */
-export function signedMailKeys({ box, identity, nostr }: MailIdentity, member: PeerInfo): MailKeys {
-  const keys = { member: { ...member, address: '' }, nostr, box };
+export function signedMailKeys({ box, identity, nostr }: MailIdentity, member: PeerInfo, weeklyBox: string): MailKeys {
+  const keys = { member: { ...member, address: '' }, nostr, box, weeklyBox };
   return { ...keys, signature: identity.sign(mailKeysSignedBytes(keys)) };
 }

@@ -7,6 +7,7 @@ import {
   bytes,
   external,
   key,
+  last,
   type Layout,
   list,
   map,
@@ -61,7 +62,9 @@ export const memberWithoutAddress = map(
 );
 
 export const unsignedMailKeys = struct({ member, nostr: key, box: key });
+/** Leaves out the weekly key, which stands at the end of whatever has the keys. */
 export const mailKeysLayout: Layout<MailKeys> = merge(unsignedMailKeys, struct({ signature }));
+export const weeklyBoxLayout = struct({ weeklyBox: last(key) });
 
 export const sealedSubscription = struct({
   /** A keyed hash of subscription and recipients, hex. It tells the author whether the record is up to date. */

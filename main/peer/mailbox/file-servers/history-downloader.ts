@@ -20,7 +20,7 @@ import {
   recordsIn,
 } from '../../../../shared/mailbox/letter.ts';
 import type { LogSegment } from '../../../../shared/protocol/wire/log-segment.ts';
-import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
+import { DAY_MS } from '../../../../shared/util/durations.ts';
 import type { Seq } from '../../../../shared/model.ts';
 import { bytesEqual, type Entry } from '../../../../shared/protocol/types.ts';
 import { shortKeyOf } from '../../../../shared/short-key.ts';
@@ -38,6 +38,8 @@ import type { PartSpool } from './part-spool.ts';
 import { openPart } from './sealed-blob.ts';
 
 const JOB = 'history';
+/** A pointer has the key to texts that may be deleted meanwhile, so it must not outlast the weekly keys. */
+const POINTER_KEPT_MS = 7 * DAY_MS;
 
 export interface HistoryDownloaderDeps
   extends
@@ -102,7 +104,7 @@ export class HistoryDownloader {
     const { blobs } = mailStore.data;
     const servers = topology.fileServers.join();
     blobs.historyPointers = blobs.historyPointers.filter(
-      (received) => servers !== '' && ageOf(received.receivedAt) < RETENTION_MS,
+      (received) => servers !== '' && ageOf(received.receivedAt) < POINTER_KEPT_MS,
     );
     const [next] = blobs.historyPointers;
     if (next === undefined && spool.mayHaveParts) this.jobs.tryStart(JOB, '', () => spool.clear());

@@ -3,7 +3,8 @@
  * the members and the holders of the link both know.
  *
  *     secretbox of (admission · mail keys · is a learner 1 · length 2 · unsigned subscription · has greetings 1 · greetings ·
- *                   signed subscriptions · pushed at 8 · unused 4 · protocol 2 · is withdrawn 1 · (signature 64) · padding)
+ *                   signed subscriptions · pushed at 8 · unused 4 · protocol 2 · is withdrawn 1 · (signature 64) ·
+ *                   has a weekly key 1 · (weekly key 32) · padding)
  *
  * With an approval invite the secretbox holds an envelope for the invite's `approvalBox` around those bytes, so only members can read it.
  */
@@ -14,6 +15,7 @@ import type { Message } from '../../../../shared/protocol/types.ts';
 import { ByteReader } from '../../../../shared/protocol/wire/byte-reader.ts';
 import { ByteWriter } from '../../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../../shared/protocol/wire/entry-codec.ts';
+import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
 import { encodeUtf8 } from '../../../../shared/protocol/wire/utf8.ts';
 import {
   readSubscriptions,
@@ -22,6 +24,7 @@ import {
   writeSubscriptions,
 } from '../../../../shared/push/section.ts';
 import { decodeSubscription, type Subscription } from '../../../../shared/push/subscription.ts';
+import { key as keyLayout, optional } from '../../../../shared/record/layouts/combinators.ts';
 import { admissionLayout, mailKeysLayout } from '../../../../shared/record/layouts/members.ts';
 import { type MailKeys, mailKeysSignedBytes } from '../../../../shared/record/mailbox.ts';
 import { type Admission, verifyHolder } from '../../../../shared/record/membership.ts';
@@ -36,6 +39,8 @@ const TIME_BYTES = 8;
 const UNUSED_BYTES = 4;
 /** The time, the unused bytes and the protocol number. */
 const TRAILER_BYTES = TIME_BYTES + UNUSED_BYTES + 2;
+/** The weekly key, with its flag and that of the withdrawal. */
+const WEEKLY_KEY_BYTES = 2 + KEY_BYTES;
 /** All requests have one size. */
 const REQUEST_BYTES = 2_816 + GREETINGS_BYTES_MAX;
 
@@ -140,15 +145,14 @@ export function sealJoinRequest(
   w.u16(0);
   w.u8(greetings.length > 0 ? 1 : 0);
   if (greetings.length > 0) writeMessages(w, greetings);
-  const room = REQUEST_BYTES - w.length - 1 - TRAILER_BYTES;
+  const room = REQUEST_BYTES - w.length - 1 - TRAILER_BYTES - WEEKLY_KEY_BYTES;
   writeSubscriptions(w, subscriptionsWithin(room, signed ? [signed] : []));
   w.u53(pushedAt);
   w.bytes(new Uint8Array(UNUSED_BYTES));
   w.u16(protocol);
-  if (withdrawal !== undefined) {
-    w.u8(1);
-    w.bytes(withdrawal);
-  }
+  w.u8(Number(withdrawal !== undefined));
+  if (withdrawal !== undefined) w.bytes(withdrawal);
+  optional(keyLayout).write(w, keys.weeklyBox);
   const padded = new Uint8Array(REQUEST_BYTES);
   padded.set(w.peek());
   const { approvalBox } = admission.invite;
@@ -170,7 +174,7 @@ export function openJoinRequest(
   if (opened === null || opened.length > REQUEST_BYTES) return null;
   const r = new ByteReader(opened);
   const admission = admissionLayout.read(r);
-  const keys = mailKeysLayout.read(r);
+  const lastingKeys = mailKeysLayout.read(r);
   const isLearner = r.flag();
   const subscription = decodeSubscription(r.bytes(r.u16()), admission.joiner) ?? undefined;
   const greetings = r.flag() ? readMessages(r) : [];
@@ -180,8 +184,10 @@ export function openJoinRequest(
   const pushedAt = trailer.u53();
   trailer.bytes(UNUSED_BYTES);
   const protocol = trailer.u16() || UNNAMED_PROTOCOL;
-  const isWithdrawn = trailer.remaining > SIGNATURE_BYTES && trailer.u8() === 1;
+  const isWithdrawn = trailer.remaining > 0 && trailer.u8() === 1;
   const withdrawn = isWithdrawn && { withdrawal: trailer.bytes(SIGNATURE_BYTES) };
+  const weeklyBox = trailer.remaining > KEY_BYTES ? optional(keyLayout).read(trailer) : undefined;
+  const keys = { ...lastingKeys, weeklyBox };
   if (r.error !== null || keys.member.key !== admission.joiner) return null;
   if (
     greetings.some(({ author, body }) => author !== admission.joiner || recordTypeOf(body) !== TEXT)

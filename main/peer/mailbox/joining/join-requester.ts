@@ -136,7 +136,7 @@ export class JoinRequester {
       const signed = withdraws ? undefined : mailStore.data.subscriptions[keys.identity.publicKey];
       const request = {
         admission,
-        keys: signedMailKeys(keys, network.member),
+        keys: signedMailKeys(keys, network.member, mailStore.weeklyKeys.current.box),
         isLearner: network.isLearner,
         signed,
         greetings: records,

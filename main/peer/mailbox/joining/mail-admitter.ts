@@ -44,7 +44,7 @@ export interface MailAdmitterDeps extends Pick<
 > {
   readonly approvals: Pick<Approvals, 'receive' | 'withdraw'>;
   readonly topology: Pick<MailTopology, 'isForbiddenBrowser' | 'mailGroup'>;
-  readonly mailStore: Pick<MailStore, 'data' | 'trackInvitedTo'>;
+  readonly mailStore: Pick<MailStore, 'data' | 'trackInvitedTo' | 'trackWeeklyKey'>;
   /** A browser's request was refused, because browsers are forbidden. */
   readonly onBrowserBanned: () => void;
   /** A request was refused. */
@@ -171,6 +171,9 @@ export class MailAdmitter {
     const isValid = isAuthenticRequest(request, rendezvous.inviteKey, author);
     if (!isValid || isLowOrderKey(keys.box)) return true;
     if (this.#withdrawn.has(admission.joiner)) return true;
+    // A guest that is admitted already may have a new key for its welcome.
+    if (keys.weeklyBox !== undefined && this.#deps.directories.mail.hasKeys(admission.joiner))
+      this.#deps.mailStore.trackWeeklyKey(author, keys.weeklyBox, createdAt);
     const isStaggered = this.#hasReadBacklog && isLive({ createdAt });
     const dueAt = monotonicNow() + (isStaggered ? staggerMsOf(this.#deps.topology.mailGroup) : 0);
     const received = {

@@ -25,10 +25,15 @@ import { Sealer } from '../../../sealing/envelope.ts';
 import { type MailIdentity, mailIdentityOf } from '../../../sealing/mail-identity.ts';
 import type { NostrEvent } from '../../nostr/event.ts';
 import { createRelayPool } from '../../nostr/pool.ts';
+import { weeklySealersIn } from './weekly-sealers.ts';
 import { expect, onTestFinished, vi } from 'vitest';
 import type { EarlyMessage } from '../../../../../shared/mailbox/early-message.ts';
 
 export const DAY_MS = 86_400_000;
+
+export interface DeviceKeys extends MailIdentity {
+  readonly weekly: readonly Sealer[];
+}
 
 export class Person {
   readonly data = temporaryFolder();
@@ -86,13 +91,14 @@ export class Person {
   }
 
   /** Read from the data folder, so the peer must be closed. */
-  async keys(): Promise<MailIdentity> {
+  async keys(): Promise<DeviceKeys> {
     const handlers = { persisted: () => undefined, failed: () => undefined };
     const tail = { entries: 1, bytes: 1 };
     const store = valueOf(await openLocalStore({ folder: this.data, tail, handlers }));
     const { privateKey } = must(store.stored.metadata, 'the peer has run');
     await store.close();
-    return mailIdentityOf(identityFromPrivateKey(privateKey));
+    const weekly = await weeklySealersIn(this.data);
+    return { ...mailIdentityOf(identityFromPrivateKey(privateKey)), weekly };
   }
 }
 
@@ -255,10 +261,10 @@ export function pendingTexts(peer: Peer): readonly string[] {
 }
 
 /** The contents of the envelopes that these keys open, as Latin-1. */
-export function openedWith(keys: MailIdentity, events: readonly NostrEvent[]): readonly string[] {
+export function openedWith(keys: DeviceKeys, events: readonly NostrEvent[]): readonly string[] {
   const sealer = new Sealer(keys);
   return events.flatMap(({ content }) => {
-    const opened = sealer.open(Buffer.from(content, 'base64'));
+    const opened = sealer.open(Buffer.from(content, 'base64'), keys.weekly);
     return opened.ok ? [Buffer.from(opened.value.content).toString('latin1')] : [];
   });
 }
