@@ -16,6 +16,7 @@ export const TERMINAL_COMMANDS = [
   '/delete',
   '/description',
   '/devices',
+  '/disappear',
   '/edit',
   '/end-series',
   '/event',

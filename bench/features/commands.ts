@@ -125,6 +125,7 @@ const ROWS: readonly Row[] = [
   row(() => ({ cmd: 'group-picture', file: null })),
   row(({ n }) => ({ cmd: 'restrict-info', on: on(n) }), { isByAdmin: true }),
   row(({ n }) => ({ cmd: 'restrict-invites', on: on(n) }), { isByAdmin: true }),
+  row(({ n }) => ({ cmd: 'disappear', seconds: on(n) ? 604_800 : 0 }), { isByAdmin: true }),
   row(({ member, n }) => ({ cmd: 'admin', member, on: on(n) }), { isByAdmin: true }),
   row(() => ({ cmd: 'invite' }), { isByAdmin: true }),
   row(() => ({ cmd: 'link-device' }), { isByAdmin: true }),

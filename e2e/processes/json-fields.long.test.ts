@@ -24,7 +24,10 @@ const RARE_EVENTS = [
 /** Likewise the fields of the other events. */
 const RARE_FIELDS: Readonly<Record<string, readonly string[]>> = {
   provisional: ['detached'],
-  final: ['retired', 'reduces', 'movedUp', 'reach', 'call', 'hole', 'nextTopic', 'program'],
+  final: [
+    ...['retired', 'reduces', 'movedUp', 'reach', 'call', 'hole', 'nextTopic', 'program'],
+    'expired',
+  ],
   history: ['cut'],
   error: ['outcome'],
   invite: ['asks'],
@@ -85,6 +88,7 @@ async function writeRecords(peer: PeerProcess): Promise<string> {
     { cmd: 'move', message, topic: null },
     { cmd: 'restrict-info' },
     { cmd: 'restrict-invites' },
+    { cmd: 'disappear', seconds: 604_800 },
     { cmd: 'pin', message },
     { cmd: 'hide', message },
     { cmd: 'delete', message },

@@ -14,7 +14,8 @@ import {
   payloadOf,
   type PayloadOfKind,
 } from '../../shared/record/payload.ts';
-import { textIn } from '../../shared/record/record.ts';
+import { isExpiredForm } from '../../shared/record/expiry.ts';
+import { expiryOf, textIn } from '../../shared/record/record.ts';
 import { allowedTopicAt, type Rulings } from '../../shared/record/roster/rulings.ts';
 import { isHole } from '../../shared/holes/holes.ts';
 import { type TopicAction, type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
@@ -37,7 +38,7 @@ export function entryFields(entry: Entry, person: PersonKey | null): string {
     `"seq":${seq},"epoch":[${epoch.number},${epoch.leader}],"kind":"${kind}"` +
     `,"message":"${id}","author":"${author}"` +
     (person === null ? '' : `,"person":"${person}"`) +
-    `,${contentFields(entry)},"sentAt":${sentAt},"hash":"${hashBuffer.toString('hex')}"` +
+    `,${contentFields(entry)}${expiryFields(entry)},"sentAt":${sentAt},"hash":"${hashBuffer.toString('hex')}"` +
     (kind === 'voters' ? `,"voters":${safeJson(votersIn(entry))}` : '')
   );
 }
@@ -63,6 +64,13 @@ function contentFields(entry: Entry): string {
   if (plain !== null) return `"text":${safeJson(decoder.decode(plain))}`;
   const { text = null, ...others } = payloadFields(payloadOf(body));
   return safeJson({ text, ...others }).slice(1, -1);
+}
+
+/** With a leading comma; empty for a record that stays. */
+function expiryFields({ body, kind }: Entry): string {
+  const expiresAt = kind === 'message' ? expiryOf(body) : null;
+  if (expiresAt === null) return '';
+  return `,"expiresAt":${expiresAt}${isExpiredForm(body) ? ',"expired":true' : ''}`;
 }
 
 /** Omits the thumbnail, which only the app displays. */

@@ -81,3 +81,22 @@ test.for([plainTextOf, webPageOf])(
     expect(text.split(`Program “${name}” via Ada`)).toHaveLength(3);
   },
 );
+
+test.for([plainTextOf, webPageOf])(
+  'an export has nothing of a message that has fallen due since it began',
+  async (write) => {
+    const due = { ...FINAL, expiresAt: Date.now() - 1 };
+    const names = new Map([[keyOf(1), 'Ada']]);
+    const rows = async () => [due];
+    const source = withPending(
+      { title: 'Trip', names, rowCount: 1, readRows: rows, findRows: rows, onRead: () => {} },
+      [
+        { ...pending(2, { kind: 'text', text: 'Lunch?' }), expiresAt: due.expiresAt },
+        pending(3, { kind: 'text', text: 'At one', replyTo: idOf(2) }),
+        { ...pending(4, { kind: 'text', text: 'Why?', replyTo: idOf(1) }), expiresAt: Infinity },
+      ],
+    );
+    const text = (await Array.fromAsync(write(source))).join('');
+    expect(text.match(/Regretted|Lunch|At one|Why/g)).toEqual(['At one', 'Why']);
+  },
+);

@@ -20,6 +20,8 @@ import {
 import { LinkedAuthors } from './linked-authors.ts';
 import { WithheldRecords } from './withheld-records.ts';
 import { isHole } from '../../shared/holes/holes.ts';
+import { isPremature } from '../../shared/record/expiry.ts';
+import { wallNow } from '../util/clock.ts';
 
 export interface VerifiedConversation {
   /** The last sequence number, and the hash chain's value there. */
@@ -28,6 +30,8 @@ export interface VerifiedConversation {
   readonly messages: number;
   /** Sequence numbers of the messages that their authors have not signed. */
   readonly unsigned: readonly Seq[];
+  /** Those of the messages that were erased as expired, though their time has not come; absent if there is none. */
+  readonly premature?: readonly Seq[];
 }
 
 /** Takes every line of a file; `end` returns the verdict. */
@@ -39,6 +43,7 @@ export class ExportVerifier {
   #seq: Seq = 0;
   #messages = 0;
   readonly #unsigned: Seq[] = [];
+  readonly #premature: Seq[] = [];
   #isComplete = false;
   /** The last entry ended with a comma, so another must follow. */
   #expectsEntry = true;
@@ -60,7 +65,8 @@ export class ExportVerifier {
     const seq = this.#seq;
     const messages = this.#messages;
     const unsigned = this.#unsigned;
-    return ok({ seq, hash, messages, unsigned });
+    const premature = this.#premature;
+    return ok({ seq, hash, messages, unsigned, ...(premature.length > 0 && { premature }) });
   }
 
   /** Returns an error message if the line is invalid. */
@@ -113,6 +119,7 @@ export class ExportVerifier {
     if (!signatures.isIntact(entry)) return `The content of #${seq} does not belong to its id.`;
     this.#messages += 1;
     if (!signatures.isSignedByAuthor(entry)) this.#unsigned.push(seq);
+    if (isPremature(entry.body, wallNow())) this.#premature.push(seq);
     return null;
   }
 }

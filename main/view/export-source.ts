@@ -7,11 +7,12 @@ import type { PendingMessage } from '../../shared/view/pending-message.ts';
 import type { GroupInfoView } from '../../shared/status/group-info.ts';
 import { rowAfter } from '../../shared/view/changes.ts';
 import { foldPending } from '../../shared/view/fold-pending.ts';
-import type { RowIndex, Row } from '../../shared/view/row.ts';
+import { isExpired, type RowIndex, type Row } from '../../shared/view/row.ts';
 import type { CompleteFile } from '../peer/files/complete-file.ts';
 import type { FetchProgress } from '../peer/files/export-hold.ts';
 import type { PictureReaders } from '../peer/files/picture-readers.ts';
 import { unpackEntries } from '../peer/storage/write-codec.ts';
+import { wallNow } from '../util/clock.ts';
 
 /** Rows per read. */
 const ROWS = 500;
@@ -69,7 +70,7 @@ export interface ExportSource {
 
 /**
  * Adds the pending messages, which must be in display order. Pending deletions and hidings also apply to final rows; other
- * pending changes to final rows are left out.
+ * pending changes to final rows are left out. A message that has fallen due since the source was made loses its content.
  */
 export function withPending(
   source: ExportSource,
@@ -80,7 +81,7 @@ export function withPending(
     final.map((row) => {
       const own = changes.get(row.id) ?? [];
       return rowAfter(
-        row,
+        expiredIfDue(row),
         own.filter(({ kind }) => kind === 'deletion' || kind === 'hiding'),
       );
     });
@@ -95,6 +96,13 @@ export function withPending(
     readRows: async (from, limit) => withoutRemoved(await source.readRows(from, limit)),
     findRows: async (ids) => withoutRemoved(await source.findRows(ids)),
   };
+}
+
+function expiredIfDue(row: Row): Row {
+  if ((row.expiresAt ?? Infinity) > wallNow()) return row;
+  const { author, id, protocolEventsBefore, rowIndex, seq, writtenAt } = row;
+  const place = { author, id, protocolEventsBefore, rowIndex, seq, writtenAt };
+  return { ...place, kind: 'erased', isExpired: true };
 }
 
 /** The group was closed before everything was read. */
@@ -118,11 +126,12 @@ export interface ExportRowBatch {
   readonly replyTargets: ReadonlyMap<MessageId, Row>;
 }
 
-/** All visible rows. Throws {@link ExportInterrupted}. */
+/** All visible rows, which an expired message has none of. Throws {@link ExportInterrupted}. */
 export async function* readExportRows(source: ExportSource): AsyncGenerator<ExportRowBatch> {
   const { findRows, onRead, pendingRows = [], rowCount, readRows } = source;
   const pending = new Map(pendingRows.map((row) => [row.id, row]));
-  const batchOf = async (rows: readonly Row[]): Promise<ExportRowBatch> => {
+  const batchOf = async (read: readonly Row[]): Promise<ExportRowBatch> => {
+    const rows = read.filter((row) => !isExpired(expiredIfDue(row)));
     const wanted = [
       ...new Set(
         rows.flatMap((row) =>
@@ -132,7 +141,7 @@ export async function* readExportRows(source: ExportSource): AsyncGenerator<Expo
     ];
     const found = wanted.length === 0 ? [] : await findRows(wanted);
     const parents = [...wanted.flatMap((id) => pending.get(id) ?? []), ...found];
-    return { rows, replyTargets: new Map(parents.map((row) => [row.id, row])) };
+    return { rows, replyTargets: new Map(parents.map((row) => [row.id, expiredIfDue(row)])) };
   };
   for (let next = 1; next <= rowCount;) {
     const read = await readRows(next, Math.min(ROWS, rowCount - next + 1));

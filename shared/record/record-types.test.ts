@@ -16,7 +16,7 @@ const frozen: [type: number, hex: string, value: unknown][] = JSON.parse(
 );
 
 test('frozen contents decode to their values, and these encode to the same bytes', () => {
-  expect(new Set(frozen.map(([type]) => type)).size).toBe(72);
+  expect(new Set(frozen.map(([type]) => type)).size).toBe(73);
   for (const [type, hex, value] of frozen) {
     expect(decodeValue(type, bytesOf(hex)), `${type} ${hex}`).toStrictEqual(value);
     expect(encodeValue(type, value), `${type} ${hex}`).toStrictEqual(bytesOf(hex));

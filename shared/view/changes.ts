@@ -126,6 +126,7 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | MemberLeft
   if (changes.length === 0 || !isMessageRow(row) || row.kind === 'erased') return row;
   const {
     arrivedAt,
+    expiresAt,
     movedAt,
     repliers,
     replyCount,
@@ -140,6 +141,7 @@ export function rowAfter(row: Row, changes: readonly (MessageChange | MemberLeft
     ...base,
     ...topicAfter(row, changes),
     ...(arrivedAt !== undefined && { arrivedAt }),
+    ...(expiresAt !== undefined && { expiresAt }),
     ...(movedAt !== undefined && { movedAt }),
     ...(repliers && { repliers }),
     ...(replyCount !== undefined && { replyCount }),

@@ -168,3 +168,8 @@ export interface ProtocolSummary {
   /** Voters that dropped out within this summary. */
   readonly droppedVoters: readonly PeerKey[];
 }
+
+/** Whether this is what is left of a message that has disappeared. */
+export function isExpired(content: Pick<RowContent, 'kind'>): boolean {
+  return content.kind === 'erased' && 'isExpired' in content;
+}

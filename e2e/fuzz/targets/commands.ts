@@ -117,6 +117,7 @@ function fakePeer(shown: JsonInterface): Peer {
       renameSelf: act,
       renameGroup: act,
     },
+    expiries: { setLifetime: act },
     approvals: { answerApplicants: () => Promise.resolve(ok(null)) },
     confirmation: { confirmMembers: async () => ok(null), acceptMembers: async () => ok(null) },
     rulingsFrom: () => NO_RULINGS,

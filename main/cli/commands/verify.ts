@@ -49,19 +49,27 @@ function describeOther(head: Uint8Array): string {
 
 function describe(verdict: Verdict): SubcommandResult {
   if (!verdict.ok) return { code: 1, output: verdict.error };
-  const { hash, messages, seq, unsigned } = verdict.value;
+  const { hash, messages, premature, seq, unsigned } = verdict.value;
   if (seq === 0) return { code: 0, output: 'The file has no entries.' };
-  const named = unsigned.slice(0, NAMED_MAX).map((number) => `#${number}`);
-  const more = unsigned.length > NAMED_MAX ? ` and ${unsigned.length - NAMED_MAX} more` : '';
   const signed =
     unsigned.length === 0
       ? `All ${messages} messages are signed by their authors.`
-      : `${unsigned.length} of ${messages} messages are not signed by their authors: ${named.join(', ')}${more}.`;
+      : `${unsigned.length} of ${messages} messages are not signed by their authors: ${listOf(unsigned)}.`;
+  const early = premature && [
+    `Erased before their time to disappear, by this computer's clock: ${listOf(premature)}. Their content was left out, or a clock is wrong.`,
+  ];
   const output = [
     `The chain holds from #1 to #${seq}: nothing was changed, left out or put in.`,
     signed,
+    ...(early ?? []),
     `Fingerprint at #${seq}: ${hash}`,
     'Members who have the same one at that number have the same history.',
   ].join('\n');
   return { code: unsigned.length === 0 ? 0 : 1, output };
+}
+
+function listOf(seqs: readonly number[]): string {
+  const named = seqs.slice(0, NAMED_MAX).map((number) => `#${number}`);
+  const more = seqs.length > NAMED_MAX ? ` and ${seqs.length - NAMED_MAX} more` : '';
+  return named.join(', ') + more;
 }

@@ -221,6 +221,8 @@ function provisionalLine(pending: DecodedMessage): string {
     person,
     text,
     ...others,
+    expiresAt: pending.expiresAt,
+    ...(payload.kind === 'erased' && payload.isExpired && { expired: true }),
     n: pending.provisionalSeq,
     ...(isDetached && { detached: true }),
   });

@@ -5,6 +5,7 @@ import { type Payload, payloadOf } from '../../../shared/record/payload.ts';
 import type { Peer } from '../../peer/assembly/peer.ts';
 import type { TerminalNames } from './member-names.ts';
 import { isHole } from '../../../shared/holes/holes.ts';
+import { isExpiredForm } from '../../../shared/record/expiry.ts';
 
 /** Records that say nothing to a reader, or that another line reports. */
 const BOOKKEEPING: ReadonlySet<Payload['kind']> = new Set([
@@ -50,7 +51,7 @@ export function chatViewOf(
     const who = joined.map(({ key }) => names.ofKey(key)).join(', ');
     return notice(`${who} ${seq === 1 ? 'started the group' : 'joined'}`);
   }
-  if (payload === null) return HIDDEN;
+  if (payload === null || isExpiredForm(entry.body)) return HIDDEN;
   const by = names.ofKey(author);
   switch (payload.kind) {
     case 'member-name':

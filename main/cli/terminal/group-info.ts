@@ -1,4 +1,4 @@
-/** The terminal's commands for pins, the description and pictures, and the lines that it prints for their records. */
+/** The terminal's commands for pins, the description, pictures and the timer, and the lines that it prints for their records. */
 import { personOf } from '../../../shared/persons.ts';
 import type { InfoChange } from '../../../shared/record/group-info.ts';
 import type { MessageId, PersonKey } from '../../../shared/model.ts';
@@ -9,12 +9,15 @@ import type { Peer } from '../../peer/assembly/peer.ts';
 import { setPictureFrom } from '../files.ts';
 import { shellPath } from './shell-path.ts';
 import { printable } from './status-lines.ts';
+import { grammarOf } from '../../../shared/i18n/grammar.ts';
+import { parseLifetime } from '../../../shared/i18n/typed-lifetime.ts';
 
 export const GROUP_INFO_HELP = `  /pin #SEQ          keeps that message in sight for everybody; /unpin ends that
   /pins              the group's description and its pinned messages
   /description [TEXT]  describes the group, or removes the description
   /picture [PATH]    sets or removes your picture; /group-picture does that for the group
   /restrict-info on|off  whether only admins may pin, and change description and group picture
+  /disappear [7d|off]  lets new messages disappear after that time (s, m, h, d, w, y), or tells the timer
 `;
 
 export const GROUP_INFO_COMMANDS: SlashCommandTable = {
@@ -26,11 +29,25 @@ export const GROUP_INFO_COMMANDS: SlashCommandTable = {
     report(setPictureFrom(peer, 'self', path === '' ? null : shellPath(path))),
   '/group-picture': (peer, path) =>
     report(setPictureFrom(peer, 'group', path === '' ? null : shellPath(path))),
+  '/disappear': disappear,
   '/restrict-info': (peer, argument) =>
     argument === 'on' || argument === 'off'
       ? report(peer.info.restrictInfo({ isOn: argument === 'on' }))
       : usageError('/restrict-info takes on or off'),
 };
+
+function disappear(peer: Peer, argument: string): Lines | Promise<Lines> {
+  if (argument === '') {
+    const { lifetime } = peer.status();
+    return lifetime === undefined
+      ? ['-- new messages stay']
+      : [`-- new messages disappear after ${grammarOf('en-GB').duration(lifetime)}`];
+  }
+  const seconds = parseLifetime(argument);
+  return seconds === null
+    ? usageError('/disappear takes off, or a time from 5s to 100y, such as 30m, 12h, 7d or 4w')
+    : report(peer.expiries.setLifetime({ seconds }));
+}
 
 async function pin(peer: Peer, argument: string, name: string): Promise<Lines> {
   const [entry, rest] = await parseTarget(peer, argument);

@@ -1,4 +1,4 @@
-/** JSON commands for pins, the description and pictures. Each finishes before the next command starts. */
+/** JSON commands for pins, the description, pictures and the timer. Each finishes before the next command starts. */
 import * as v from 'valibot';
 import { setPictureFrom } from '../../files.ts';
 import { type JsonCommand, type JsonCommandTable, blockingCommand } from './command.ts';
@@ -18,6 +18,10 @@ export function jsonGroupInfoCommands(): JsonCommandTable {
     ),
     picture: pictureCommand('self'),
     'group-picture': pictureCommand('group'),
+    disappear: blockingCommand(
+      v.object({ seconds: v.number('is a number') }, MISSING),
+      (fields, { peer }) => peer.expiries.setLifetime(fields),
+    ),
     'restrict-info': blockingCommand(v.object({ on }), ({ on }, { peer }) =>
       peer.info.restrictInfo({ isOn: on }),
     ),
