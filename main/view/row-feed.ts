@@ -29,6 +29,7 @@ interface FeedStep {
 interface Emitted {
   readonly view: ViewDatabase;
   readonly shifts: number | string;
+  readonly rowCount: RowIndex;
   /** Rows up to this position were emitted, or skipped as too old. */
   readonly upTo: RowIndex;
   /** Messages up to this index in the whole conversation were emitted or counted as skipped. */
@@ -52,7 +53,8 @@ export class RowFeed<Filter extends RowFilter | undefined> {
     const shifts = filter === undefined ? 0 : view.shiftsIn(filter);
     const isShifted = before !== null && before.shifts !== shifts;
     const upTo = before === null || isShifted ? 0 : before.upTo;
-    this.#emitted = { view, shifts, upTo: isBehind ? upTo : rowCount, countedUpTo: view.rowCount };
+    const countedUpTo = view.rowCount;
+    this.#emitted = { view, shifts, rowCount, upTo: isBehind ? upTo : rowCount, countedUpTo };
     if (before !== null && !isShifted && rowCount === ofAll?.rowCount) return ofAll;
     const from = isBehind ? rowCount + 1 : Math.max(upTo, rowCount - EMITTED_ROWS_MAX) + 1;
     const old = changed.flatMap((rowIndex) => {
@@ -64,13 +66,26 @@ export class RowFeed<Filter extends RowFilter | undefined> {
     const added = from > rowCount ? [] : view.rowsIn(filter, from, EMITTED_ROWS_MAX);
     const skipped =
       before === null || from <= upTo + 1 ? null : this.#skipped(step, before, added[0]?.seq);
+    const removed = isShifted ? this.#removed(step, before) : null;
     return {
       isRenumbered: before === null,
       isShifted,
+      ...(removed && { removed }),
       rowCount,
       rows: [...old, ...added],
       skipped,
     };
+  }
+
+  /** The former positions of the rows that have left. Null unless they explain the whole shift. */
+  #removed({ changed, view }: FeedStep, before: Emitted): readonly RowIndex[] | null {
+    const filter: RowFilter | undefined = this.filter;
+    if (filter === undefined || isThreadFilter(filter)) return null;
+    const older = [...new Set(changed)].filter((rowIndex) => rowIndex <= before.countedUpTo);
+    const left = view.rowsThatLeft(filter, older).toSorted((a, b) => a - b);
+    if (view.countIn(filter, before.countedUpTo + 1) + left.length !== before.rowCount) return null;
+    if (left.length === 0) return null;
+    return left.map((rowIndex, at) => view.countIn(filter, rowIndex) + at + 1);
   }
 
   /** The new messages by others before the first emitted row, which has the seq `until`. A thread has no unread divider, and needs none. */

@@ -13,6 +13,9 @@ import { ERASED_ROW, idBytes, IN_THREAD, keyBytes } from './stored-row.ts';
 /** Rows per block. A million rows make a thousand blocks, so both parts of a lookup are short. */
 const BLOCK = 1_024;
 
+/** Moves that are remembered: more than expire in one step. */
+const RECENT_MOVES_MAX = 4_096;
+
 /**
  * Every record that puts a message into a topic or takes it out (the message itself, a topic assignment, a move or a rewording) is stored, because its author can delete it, which restores
  * the previous topic. An admin's move is a control record and can't be deleted, so its `author` is null.
@@ -37,6 +40,8 @@ export class TopicsTable {
   readonly #sql: ReturnType<typeof prepare>;
   /** Per topic, how often a move has added or removed a row. */
   readonly #shifts = new Map<TopicId, number>();
+  /** The topics before and after each row's last move. */
+  readonly #recentMoves = new Map<RowIndex, readonly [TopicId | null, TopicId | null]>();
 
   constructor(db: SqlDatabase) {
     this.#sql = prepare(db);
@@ -94,6 +99,16 @@ export class TopicsTable {
     this.#sql.setTopic.run(now, rowIndex);
     if (before !== null) this.#shift(before, rowIndex, -1);
     if (now !== null) this.#shift(now, rowIndex, 1);
+    if (this.#recentMoves.size >= RECENT_MOVES_MAX) this.#recentMoves.clear();
+    this.#recentMoves.set(rowIndex, [before, now]);
+  }
+
+  /** Whether a row's last move took it out of the filter. False if that move is forgotten. */
+  hasLeft(filter: TopicFilter, rowIndex: RowIndex): boolean {
+    const passes = (topic: TopicId | null): boolean =>
+      (topic !== null && countedFor(filter).includes(topic)) === (typeof filter === 'string');
+    const move = this.#recentMoves.get(rowIndex);
+    return move !== undefined && passes(move[0]) && !passes(move[1]);
   }
 
   #shift(topic: TopicId, rowIndex: RowIndex, by: 1 | -1): void {

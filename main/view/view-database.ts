@@ -299,6 +299,11 @@ export class ViewDatabase {
     return found.map((stored) => this.#read(stored));
   }
 
+  /** Those of these rows that their last move took out of the filter. */
+  rowsThatLeft(filter: TopicFilter, rowIndexes: readonly RowIndex[]): readonly RowIndex[] {
+    return rowIndexes.filter((rowIndex) => this.#tables.topics.hasLeft(filter, rowIndex));
+  }
+
   /** The index of the first row at or after this seq; one past the last row if there is none. */
   rowIndexOf(seq: Seq): RowIndex {
     // A binary search. No row has a lower seq than its row index.

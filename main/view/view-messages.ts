@@ -96,6 +96,8 @@ export interface RowChanges {
   readonly isRenumbered: boolean;
   /** A message was moved into the filter or out of it: older rows may have other row indexes now. */
   readonly isShifted: boolean;
+  /** See `RowsUpdate.removed`. */
+  readonly removed?: readonly RowIndex[];
   /** The index of the last row. */
   readonly rowCount: RowIndex;
   /** New and modified rows. Of a large batch of new rows, only the newest. */

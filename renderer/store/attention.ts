@@ -11,6 +11,7 @@ import type { AttentionState, ChatState, LocalPhase } from './chat-state.ts';
 import { withDividerPlaced } from './conversation/unread-divider.ts';
 import { isAlone, selectedGroup } from './selectors.ts';
 import { isWrittenBy } from '../../shared/sender.ts';
+import { indexWithout } from './conversation/conversation.ts';
 
 export const INITIAL_ATTENTION: AttentionState = {
   isViewingEnd: false,
@@ -122,6 +123,27 @@ function withArrivals(state: ChatState, incoming: readonly PendingMessageRow[]):
     ...divider,
     hasMissedMessages,
     unreadCount: unreadCount + incoming.length,
+  };
+}
+
+/** The read state once the `removed` rows have left the conversation of `state`. The divider stays above the first unread row that is left. */
+export function attentionWithout(
+  removed: RowsUpdate['removed'],
+  { attention, conversation }: ChatState,
+): AttentionState {
+  if (removed === undefined) return attention;
+  const { foldedPending, rowCount } = conversation;
+  const total = rowCount - removed.length + foldedPending.rows.length;
+  const lastSeenRow = indexWithout(removed, attention.lastSeenRow + 1) - 1;
+  const divider = attention.dividerIndex && indexWithout(removed, attention.dividerIndex);
+  const isDividerGone = divider !== null && divider > total;
+  const unreadMax = total - lastSeenRow + pendingCallsIn(foldedPending).length;
+  return {
+    ...attention,
+    lastSeenRow,
+    dividerIndex: isDividerGone ? null : divider,
+    hasMissedMessages: attention.hasMissedMessages && !isDividerGone,
+    unreadCount: Math.min(attention.unreadCount, Math.max(0, unreadMax)),
   };
 }
 

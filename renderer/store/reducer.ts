@@ -27,6 +27,7 @@ import {
   attentionAfterPending,
   attentionAfterRows,
   attentionAt,
+  attentionWithout,
   clearDivider,
   INITIAL_ATTENTION,
   keptAttention,
@@ -40,7 +41,7 @@ import {
   withRowsUpdate,
   withOrder,
   withPendingMessages,
-  withRows,
+  withPage,
   withUnfitRoots,
 } from './conversation/conversation.ts';
 import { recallPlace, recentPlacesWith, reconciled } from './conversation/recent-places.ts';
@@ -69,7 +70,12 @@ export type ChatEvent =
   /** The chat with the chosen person has this ref. */
   | { readonly kind: 'chat-made'; readonly app: AppView; readonly group: GroupRef }
   | { readonly kind: 'snapshot-failed'; readonly message: string }
-  | { readonly kind: 'rows-loaded'; readonly list: ListName; readonly rows: readonly Row[] }
+  | {
+      readonly kind: 'rows-loaded';
+      readonly list: ListName;
+      readonly page?: number;
+      readonly rows: readonly Row[];
+    }
   | { readonly kind: 'viewport-moved'; readonly list: ListName; readonly rowIndex: RowIndex }
   | { readonly kind: 'selection-changed'; readonly selection: MessageSelection | null }
   | {
@@ -214,7 +220,7 @@ function stateAfter(state: ChatState, event: ChatEvent): ChatState {
     case 'snapshot-failed':
       return { ...state, phase: { kind: 'unreachable', message: event.message } };
     case 'rows-loaded':
-      return withList(state, event.list, (shown) => withRows(shown, event.rows));
+      return withList(state, event.list, (shown) => withPage(shown, event.page, event.rows));
     case 'viewport-moved':
       return withList(state, event.list, (shown) => ({ ...shown, viewport: event.rowIndex }));
     case 'selection-changed':
@@ -465,7 +471,8 @@ function applyPendingMessages(state: ChatState, messages: readonly PendingMessag
 function applyRows(state: ChatState, update: RowsUpdate): ChatState {
   const referencedRows = referencedAfter(state, [...update.rows, ...(update.elsewhere ?? [])]);
   const conversation = withUnfitRoots(withRowsUpdate(state.conversation, update), referencedRows);
-  const attention = attentionAfterRows(state, conversation, update);
+  const before = { ...state, attention: attentionWithout(update.removed, state) };
+  const attention = attentionAfterRows(before, conversation, update);
   return { ...state, conversation, attention, referencedRows, thread: threadAfter(state, update) };
 }
 

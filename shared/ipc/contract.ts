@@ -223,6 +223,8 @@ export interface NewestMessage {
   readonly isCall?: true;
   /** When the message was written, milliseconds since 1970: see `Row.writtenAt`. */
   readonly writtenAt: number;
+  /** See `Row.expiresAt`. */
+  readonly expiresAt?: number;
 }
 
 /** The state of local discovery. */
@@ -628,6 +630,8 @@ export interface RowsUpdate extends ConversationRows {
   readonly elsewhere?: readonly Row[];
   /** A message was moved into or out of the view, so all rows not included here must be reloaded. */
   readonly isShifted?: boolean;
+  /** The former indexes, ascending, of the rows that have left the view, if the shift is nothing else. */
+  readonly removed?: readonly RowIndex[];
   /** The same change in the thread that `selectThread` has named. */
   readonly inThread?: ThreadUpdate;
 }

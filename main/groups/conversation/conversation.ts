@@ -52,7 +52,7 @@ export const NO_CONVERSATION_ROWS: ConversationRows = {
 };
 
 /** A message as the group list shows it. */
-export type MessageSummary = Pick<PendingMessage, 'author' | 'writtenAt'> & {
+export type MessageSummary = Pick<PendingMessage, 'author' | 'expiresAt' | 'writtenAt'> & {
   readonly text: string;
   readonly mentions?: readonly Mention[];
   readonly program?: string;
@@ -372,6 +372,7 @@ export class Conversation {
       caughtUpAt: this.#caughtUpAt,
       unreadAfterSeq: this.unread.unreadAfterSeqIn(this.#shown.topic),
       ...(isShifted && { isShifted }),
+      ...(update.shown.removed && { removed: update.shown.removed }),
       ...(elsewhere.length > 0 && { elsewhere }),
       ...(update.thread && { inThread: update.thread }),
     });

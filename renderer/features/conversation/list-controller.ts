@@ -143,6 +143,8 @@ export class ListController {
       (content.missed !== missed && content.missed !== null) ||
       layout.distanceToEnd - distanceToEnd >= 1;
     if (this.#target?.kind === 'missed' && content.missed === null) this.#target = null;
+    // Rows have left, so the target's index may be that of another row.
+    if (this.#target?.kind === 'row' && content.total < total) this.releaseTarget();
     // It would otherwise count as being at its end with the last line cut.
     const hasEndComeNear = distanceToEnd > END_THRESHOLD && this.showsEnd();
     if ((this.#atEnd && hasEndChanged) || hasEndComeNear) this.#target ??= this.#targetAtEnd();

@@ -93,7 +93,7 @@ export class ListLayout implements ListGeometry {
   update(range: RowRange, total: number, motion: Motion): void {
     const boxes = this.#measure(range);
     const estimate = spacerHeight(range.from - 1, total);
-    const drift = this.#driftIn(boxes);
+    const drift = this.#driftIn(boxes, total < this.total);
     const absorbing = drift === null ? estimate : this.#upperHeight - drift;
     const absorbs =
       motion === 'gesture' || toleratesSpacer(absorbing, estimate, motion === 'moving');
@@ -143,11 +143,15 @@ export class ListLayout implements ListGeometry {
   }
 
   /** How far the anchor row has moved down; null if it has left the window. */
-  #driftIn(boxes: readonly SlotBox[]): number | null {
+  #driftIn(boxes: readonly SlotBox[], hasShrunk: boolean): number | null {
     const placed = boxes.find(({ rowIndex }) => rowIndex === this.#placed);
     if (placed !== undefined) return placed.top - this.top;
-    const before = this.anchor();
-    if (before === undefined) return null;
+    const anchor = this.anchor();
+    if (anchor === undefined) return null;
+    // If the anchor's message has disappeared, the next row that stays keeps its place.
+    const stays = ({ rowIndex, slot }: SlotBox): boolean =>
+      rowIndex >= anchor.rowIndex && slot.isConnected;
+    const before = (hasShrunk ? this.boxes.find(stays) : undefined) ?? anchor;
     // A pending row keeps its element, and a placeholder its index.
     const after =
       boxes.find(({ slot }) => slot === before.slot) ??

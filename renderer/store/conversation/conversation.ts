@@ -39,6 +39,8 @@ export interface ConversationState extends Omit<ConversationRows, 'rows'> {
   /** The rows are those of an earlier visit (recent-places.ts), and the main process has yet to confirm them. */
   readonly isRecalled?: true;
   readonly pages: ReadonlyMap<number, RowPage>;
+  /** Pages whose rows were moved up here, and are loaded again: a page that arrived ahead of the shift was moved twice. */
+  readonly unconfirmedPages: ReadonlySet<number>;
   /** Latest timestamp in each page, including evicted pages. */
   readonly latestTimeByPage: ReadonlyMap<number, number>;
   /** Pending and detached messages, sorted as `order` specifies. */
@@ -63,6 +65,7 @@ export const EMPTY_CONVERSATION: ConversationState = {
   rowCount: 0,
   protocolEventsAfter: null,
   pages: new Map(),
+  unconfirmedPages: new Set(),
   latestTimeByPage: new Map(),
   pending: [],
   order: BY_POSITION,
@@ -103,9 +106,10 @@ export function finalRowAt({ pages }: ConversationState, rowIndex: RowIndex): Ro
 }
 
 /** Whether every row of a page up to the end is loaded. */
-export function isPageComplete({ pages, rowCount }: ConversationState, page: number): boolean {
+export function isPageComplete(conversation: ConversationState, page: number): boolean {
+  const { pages, rowCount, unconfirmedPages } = conversation;
   const slots = pages.get(page);
-  if (slots === undefined) return false;
+  if (slots === undefined || unconfirmedPages.has(page)) return false;
   const wanted = Math.min(PAGE_SIZE, rowCount - page * PAGE_SIZE);
   for (let slot = 0; slot < wanted; slot += 1) {
     if (slots[slot] === undefined) return false;
@@ -120,6 +124,8 @@ export function withRowsUpdate(
     protocolEventsAfter,
     leaderChange,
     isShifted,
+    removed,
+    elsewhere,
     rowGeneration,
     rowCount,
     rows,
@@ -130,7 +136,8 @@ export function withRowsUpdate(
   const final = new Set(projected);
   const pending = conversation.pending.filter(({ id }) => !final.has(id));
   const isSame = pending.length === conversation.pending.length;
-  const { latestTimeByPage, pages } = isShifted === true ? EMPTY_CONVERSATION : conversation;
+  const { latestTimeByPage, pages, unconfirmedPages } =
+    isShifted === true ? shifted(conversation, removed, elsewhere) : conversation;
   const changed = {
     ...conversation,
     rowGeneration,
@@ -139,9 +146,45 @@ export function withRowsUpdate(
     protocolEventsAfter,
     leaderChange,
     pages,
+    unconfirmedPages,
     latestTimeByPage,
   };
   return withRows(isSame ? changed : withPendingReplaced(changed, pending), rows);
+}
+
+/** The loaded rows after a shift: they close the gaps of the `removed` ones, and after any other shift none is kept. */
+function shifted(
+  { pages, viewport }: ConversationState,
+  removed: readonly RowIndex[] | undefined,
+  elsewhere: readonly Row[] = [],
+): ConversationState {
+  if (removed === undefined) return EMPTY_CONVERSATION;
+  const [gaps, gone] = [new Set(removed), new Set(elsewhere.map(({ id }) => id))];
+  const rows = [...pages.values()].flat().flatMap((row) => {
+    if (row === undefined || gaps.has(row.rowIndex) || gone.has(row.id)) return [];
+    const rowIndex = indexWithout(removed, row.rowIndex);
+    return rowIndex === row.rowIndex ? row : { ...row, rowIndex };
+  });
+  const rowCount = rows.reduce((last, { rowIndex }) => Math.max(last, rowIndex), 0);
+  const moved = withRows({ ...EMPTY_CONVERSATION, rowCount, viewport }, rows);
+  return { ...moved, unconfirmedPages: new Set(moved.pages.keys()) };
+}
+
+/** A row's index once the `removed` rows have gone. For one of those, it is that of the next row that stays. */
+export function indexWithout(removed: readonly RowIndex[], rowIndex: RowIndex): RowIndex {
+  const above = removed.findIndex((gap) => gap >= rowIndex);
+  return rowIndex - (above === -1 ? removed.length : above);
+}
+
+/** Stores the rows that were loaded for a page, which confirms it. */
+export function withPage(
+  conversation: ConversationState,
+  page: number | undefined,
+  rows: readonly Row[],
+): ConversationState {
+  const unconfirmedPages = new Set(conversation.unconfirmedPages);
+  const wasUnconfirmed = page !== undefined && unconfirmedPages.delete(page);
+  return withRows(wasUnconfirmed ? { ...conversation, unconfirmedPages } : conversation, rows);
 }
 
 /** Stores final rows in their pages, and evicts pages if the cache is full. */

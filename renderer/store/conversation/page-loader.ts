@@ -79,8 +79,11 @@ export function createPageLoader(
       if (now === undefined) return;
       // Apply only new rows. If known rows counted as a change, a page that the main process cannot complete would be
       // requested forever.
-      const missing = rows.filter(({ rowIndex }) => finalRowAt(now, rowIndex) === undefined);
-      store.apply({ kind: 'rows-loaded', list, rows: missing });
+      const missing = rows.filter(({ id, rowIndex }) => {
+        const known = finalRowAt(now, rowIndex);
+        return known === undefined || (known.id !== id && now.unconfirmedPages.has(page));
+      });
+      store.apply({ kind: 'rows-loaded', list, page, rows: missing });
     } finally {
       loadingPages.delete(page);
     }

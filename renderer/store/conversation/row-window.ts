@@ -5,6 +5,7 @@
 import type { RowIndex } from '../../../shared/view/row.ts';
 import { type ConversationState, finalRowAt } from './conversation.ts';
 import { type RowRange, totalRowCount } from './rows.ts';
+import { loadedRow } from './references.ts';
 
 /** Estimated height of a row: one line of text with the author's name. */
 const ROW_ESTIMATE = 44;
@@ -148,7 +149,7 @@ export function rowInSpacer({ boxes, height, range, top, total }: ListGeometry):
 
 /**
  * The window after a change of the conversation. It moves with the row at `anchor`, whose index changes if it is pending and
- * earlier messages arrive. A window at the end takes in a few new rows.
+ * earlier messages arrive, or if rows above it leave. A window at the end takes in a few new rows.
  */
 export function windowAfter(
   range: RowRange,
@@ -167,10 +168,21 @@ export function windowAfter(
 
 function indexAfter(index: RowIndex, before: ConversationState, after: ConversationState) {
   const id = before.foldedPending.rows[index - before.rowCount - 1]?.id;
-  if (id === undefined) return index;
+  if (id === undefined) return finalIndexAfter(index, before, after);
   const pending = after.foldedPending.rows.findIndex((row) => row.id === id);
   if (pending !== -1) return after.rowCount + pending + 1;
   for (let final = after.rowCount; final > before.rowCount; final -= 1)
     if (finalRowAt(after, final)?.id === id) return final;
+  return index;
+}
+
+/** A row that has left is replaced by the next one that stays. */
+function finalIndexAfter(index: RowIndex, before: ConversationState, after: ConversationState) {
+  for (let next = index; next <= index + MARGIN_ROWS_MAX; next += 1) {
+    const id = finalRowAt(before, next)?.id;
+    if (id === undefined || finalRowAt(after, next)?.id === id) break;
+    const moved = loadedRow(after, id);
+    if (moved !== undefined) return moved.rowIndex;
+  }
   return index;
 }
