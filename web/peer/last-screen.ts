@@ -1,6 +1,7 @@
 /**
  * A cache of what the renderer needs for its first frame, in one OPFS file. The page draws it while the worker starts.
  * It is in OPFS, like the log, because IndexedDB keeps overwritten values on disk.
+ * It holds no message that will disappear, since that may be due before the page runs again.
  *
  * One JSON value per line: the header, then a snapshot for each of its groups. At startup only the one to be shown is parsed.
  */
@@ -34,13 +35,24 @@ export function encodeLastScreen(
   app: LastApp,
   snapshots: ReadonlyMap<GroupRef, GroupSnapshot | null>,
 ): string {
-  const header: Header = { build, app, refs: [...snapshots.keys()] };
+  const groups = app.groups.map((card) =>
+    card.newest?.expiresAt === undefined ? card : { ...card, newest: { ...card.newest, text: '' } },
+  );
+  const header: Header = { build, app: { ...app, groups }, refs: [...snapshots.keys()] };
   let text = JSON.stringify(header, replaceBytes);
   for (const snapshot of snapshots.values()) {
-    const line = JSON.stringify(snapshot, replaceBytes);
+    const line = JSON.stringify(mayExpire(snapshot) ? null : snapshot, replaceBytes);
     text += `\n${text.length + line.length > LENGTH_MAX ? 'null' : line}`;
   }
   return text;
+}
+
+/** While a timer runs, a draft may edit a message that will disappear and is not among the rows. */
+function mayExpire(snapshot: GroupSnapshot | null): boolean {
+  if (snapshot === null) return false;
+  const { conversation, pending, status } = snapshot;
+  const messages = [...conversation.rows, ...pending];
+  return status?.lifetime !== undefined || messages.some((one) => one.expiresAt !== undefined);
 }
 
 /** `tapped` names a group by ref or by id. Null if the file is empty, torn or of another build, or lacks the group. */

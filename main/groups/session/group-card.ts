@@ -173,7 +173,7 @@ export function newestMessageOf(
   status: Pick<PeerStatus, 'direct' | 'key' | 'members'> | null,
 ): NewestMessage | null {
   if (message === null || status === null) return null;
-  const { author, call, program, writtenAt } = message;
+  const { author, call, expiresAt, program, writtenAt } = message;
   const name = windowNamesOf(status.members).get(author) ?? t.people.newcomer;
   const text = call
     ? describeCallFor(status, { ...call, author })
@@ -184,6 +184,7 @@ export function newestMessageOf(
     isSelf,
     text,
     writtenAt,
+    ...(expiresAt !== undefined && { expiresAt }),
     ...(call && { isCall: true }),
     ...(program !== undefined && { program: t.message.program.short(sanitizeLine(program)) }),
   };
