@@ -34,6 +34,7 @@ const KEYS = {
   'archive-group': [],
   pins: [],
   'group-info': [],
+  disappear: [],
   'name-group': [],
   'name-self': [],
   reach: [],

@@ -70,6 +70,8 @@ export type DialogState =
   | { readonly kind: 'link-device' | 'recovery' | 'restore' | 'backup' | 'restore-backup' }
   | { readonly kind: 'restore-passkey' }
   | { readonly kind: 'pins' | 'group-info' }
+  /** The timer of the group's messages, optionally with the time that followed `/disappear`. */
+  | { readonly kind: 'disappear'; readonly typed?: string }
   | { readonly kind: 'topic' | 'topics' }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | ({ readonly kind: 'add-option' | 'close-list' | 'list-result' } & ShownList)

@@ -22,3 +22,8 @@ export function memberPictureOf(
 ): PictureView | undefined {
   return status === null ? undefined : devicesOf(who, status.members)[0]?.picture;
 }
+
+/** A direct chat has no admin, so there both persons may set the timer. */
+export function maySetTimer(status: PeerStatus | null): boolean {
+  return canSendToGroup(status) && (isAdmin(status) || status?.direct !== undefined);
+}

@@ -38,6 +38,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
   switch (command) {
     case 'call':
       return app.selected !== null && canCall(state);
+    case 'disappear':
     case 'status':
       return isOpen && state.status !== null;
     case 'inspector':
@@ -230,6 +231,7 @@ export function createCommandRunner(
         return;
       // The compiler matches a union of at most 25 kinds with `DialogState`.
       case 'bookmarks':
+      case 'disappear':
       case 'mentions':
       case 'profile':
         return openDialog({ kind: command });

@@ -470,6 +470,8 @@ const DIALOGS: Readonly<Record<string, () => Scene>> = {
   'settings-data': () => over({ kind: 'settings', page: 'data' }),
   'settings-advanced': () => over({ kind: 'settings', page: 'advanced' }),
   'group-info': () => over({ kind: 'group-info' }, sceneOf('belonging')),
+  disappear: () => over({ kind: 'disappear', typed: '3d' }, sceneOf('timer')),
+  'group-info-timer': () => over({ kind: 'group-info' }, sceneOf('timer')),
   shortcuts: () => over({ kind: 'shortcuts' }),
   palette: () => over({ kind: 'palette' }, sceneOf('groups')),
   'palette-request': () => asking(sceneOf('dialog-palette'), 'Edda'),
@@ -861,6 +863,19 @@ const SCENES: Readonly<Record<string, () => Scene>> = {
       ...others,
       snapshot: snapshot({ ...shown, conversation: conversationOf(rows ?? []) }),
     };
+  },
+  timer: () => {
+    const lifetime = 7 * 86_400;
+    const members = status().members.map((one) => ({ ...one, admin: true as const }));
+    const gone = { kind: 'erased', isExpired: true, replyCount: 1, repliers: [keyOf(2)] };
+    const rows = [
+      textRow(1, { text: 'Shall we keep less of this chat?' }),
+      { ...textRow(2), kind: 'lifetime', seconds: lifetime } as Row,
+      { ...textRow(3), ...gone } as Row,
+      textRow(4, { text: 'Got it, thanks', replyTo: textRow(3).id }),
+    ];
+    const shown = { status: status({ lifetime, members }), conversation: conversationOf(rows) };
+    return { snapshot: snapshot(shown) };
   },
   lost: () => talk(1234, { status: status(alone) }),
   unconfirmed: () => talk(1234, { status: unconfirmedStatus() }),

@@ -609,6 +609,12 @@ export const GROUP_INFO_REQUESTS = {
   restrictInfo: groupRequest('journalled', { isOn: v.boolean() }, orError<MessageId>),
 };
 
+/** The timer of an open group's messages; handled by main/peer/services/expiries.ts. */
+export const EXPIRY_REQUESTS = {
+  /** New messages disappear after this many seconds, or with 0 stay. Admins only, or either person in a direct chat. */
+  setLifetime: groupRequest('journalled', { seconds: v.number() }, orError<MessageId>),
+};
+
 /** Membership commands in an open group; handled by main/peer/commands/membership-commands.ts. */
 export const MEMBERSHIP_REQUESTS = {
   /** Revokes an invite. Its maker or an admin only. */
@@ -1049,6 +1055,7 @@ export const REQUESTS = {
   ...LIST_REQUESTS,
   ...TOPIC_REQUESTS,
   ...GROUP_INFO_REQUESTS,
+  ...EXPIRY_REQUESTS,
   ...MEMBERSHIP_REQUESTS,
   ...CONFIRMATION_REQUESTS,
   ...APPROVAL_REQUESTS,

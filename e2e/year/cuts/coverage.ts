@@ -68,6 +68,7 @@ export const COVERAGE: Readonly<Record<Exclude<RequestName, NameWith<'transient'
   setAdmin: cutBy('make-admin'),
   allowBrowsers: cutBy('forbid-browsers'),
   restrictInvites: cutBy('restrict-invites'),
+  setLifetime: cutBy('disappear'),
   confirmMembers: exempt('the question stays until the corrections and the answer are stored'),
   acceptMembers: exempt('the question stays until the answer is stored'),
   removeMember: cutBy('remove'),

@@ -78,6 +78,7 @@ function factsOfGroup(card: GroupCard, screen: ChatState): Facts {
     status.infoRestricted && 'only admins describe it',
     status.browsersForbidden && 'no browsers',
     status.invitesRestricted && 'only admins let people in',
+    status.lifetime !== undefined && `messages disappear after ${status.lifetime} seconds`,
     card.clubMove !== undefined && card.clubMove !== 'possible' && `the move is ${card.clubMove}`,
   ];
 }

@@ -292,11 +292,12 @@ export function fakeMessages(
   };
 }
 
-/** List, topic and group info commands that all give the same answer. */
+/** List, topic, timer and group info commands that all give the same answer. */
 export function fakeListsAndTopics(
   answer: () => Promise<SendOutcome>,
-): Pick<Peer, 'info' | 'lists' | 'topics'> {
+): Pick<Peer, 'expiries' | 'info' | 'lists' | 'topics'> {
   return {
+    expiries: { setLifetime: answer },
     info: {
       renameGroup: answer,
       renameSelf: answer,

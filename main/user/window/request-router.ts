@@ -63,6 +63,7 @@ const ROUTES = [
   toPeer(ipc.LIST_REQUESTS, (peer) => peer.lists),
   toPeer(ipc.TOPIC_REQUESTS, (peer) => peer.topics),
   toPeer(ipc.GROUP_INFO_REQUESTS, (peer) => peer.info),
+  toPeer(ipc.EXPIRY_REQUESTS, (peer) => peer.expiries),
   toPeer(ipc.APPROVAL_REQUESTS, (peer) => peer.approvals),
   toPeer(ipc.CONFIRMATION_REQUESTS, (peer) => peer.confirmation),
   toPeer(ipc.MEMBERSHIP_REQUESTS, (peer) => peer.membership),

@@ -1,6 +1,7 @@
 /** Taps that the renderer repeats after a restart, which may have come just before or just after they took effect. */
 import { expect, test, vi } from 'vitest';
 import {
+  EXPIRY_REQUESTS,
   GROUP_INFO_REQUESTS,
   LIST_REQUESTS,
   MEMBERSHIP_REQUESTS,
@@ -95,6 +96,7 @@ test('each journalled command of the peer writes once, and repeats its answer af
     setGroupDescription: { text: 'We sing' },
     restrictInfo: { isOn: true },
     restrictInvites: { isOn: true },
+    setLifetime: { seconds: 604_800 },
     renameGroup: { name: 'Choir' },
   });
   const commands = {
@@ -102,6 +104,7 @@ test('each journalled command of the peer writes once, and repeats its answer af
     ...LIST_REQUESTS,
     ...TOPIC_REQUESTS,
     ...GROUP_INFO_REQUESTS,
+    ...EXPIRY_REQUESTS,
     ...MEMBERSHIP_REQUESTS,
   };
   expect(taps.map(([name]) => name).sort()).toEqual(

@@ -41,7 +41,7 @@ import { FormatHelp } from '../formatting/format-help.tsx';
 import { pasteCells } from '../formatting/paste-cells.ts';
 import { MemberAvatar } from '../group-info/avatars.tsx';
 import { OfferedLinkPreview } from '../link-preview/link-preview.tsx';
-import { Quote } from '../message-text/quote.tsx';
+import { Quote, useMessage } from '../message-text/quote.tsx';
 import { AttachSheet } from './attach-sheet.tsx';
 import type { Completion } from './completions.ts';
 import { CreateMenu, CreateMenuItems } from './create-menu.tsx';
@@ -55,6 +55,8 @@ import { LENGTH_WARNING_BYTES, useCompose } from './use-compose.ts';
 import { useContentHeight } from './use-content-height.ts';
 import { useTypeToFocus } from '../../hooks/use-type-to-focus.ts';
 import { DiscardedRecording, VoiceButton, VoiceRecorder } from './voice-recorder.tsx';
+import { isExpired } from '../../../shared/view/row.ts';
+import { ComposerTimer } from '../group-info/timer-marks.tsx';
 import './composer.css';
 
 /** Delay before a submitted text is shown as not yet accepted. */
@@ -147,6 +149,7 @@ export function Composer(props: {
           compose={compose}
           completion={completion}
         />
+        <ComposerTimer />
         {/* No emoji button in touch mode, because the on-screen keyboard has its own emoji. */}
         {!isTouch && <EmojiButton field={field} />}
         {/* Both stay mounted: Chromium ends a step of undo when an element is removed, which would split off the first letter. */}
@@ -308,6 +311,12 @@ export function isSendKey(event: KeyboardEvent, isTouch: boolean): boolean {
 function DraftTargetLine(props: { readonly place: Place; readonly draftTarget: DraftTarget }) {
   const { draftTarget, place } = props;
   const { setDraftTarget } = useActions();
+  const message = useMessage(draftTarget.message);
+  // The field holds the message's text, which disappears with it.
+  const endsEdit = draftTarget.kind === 'edit' && message && isExpired(message.content);
+  useEffect(() => {
+    if (endsEdit) setDraftTarget(place, null);
+  }, [endsEdit, place, setDraftTarget]);
   return (
     <div className="composer-target">
       {draftTarget.kind === 'edit' ? (

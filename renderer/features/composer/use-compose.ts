@@ -3,7 +3,7 @@ import { t } from '../../../shared/i18n/texts.ts';
 import { TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import type { Place } from '../../store/composer/place.ts';
 import { useActions, useChat, useDraft } from '../../store/store-context.tsx';
-import { counterpartOf } from '../../store/composer/typed-commands.ts';
+import { counterpartOf, timerDialogFor } from '../../store/composer/typed-commands.ts';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { previewIn, useLinkPreview } from '../link-preview/use-link-preview.ts';
 import { parseListCommand } from '../lists/list-draft.ts';
@@ -38,7 +38,7 @@ export function useCompose(place: Place, hasFiles: boolean, onSend?: () => void)
     }
     actions.setDiscardedRecording(null);
     const takesCommands = hasGroup && edit === null && !hasFiles;
-    const form = takesCommands ? parseListCommand(text) : null;
+    const form = takesCommands ? (parseListCommand(text) ?? timerDialogFor(text)) : null;
     if (takesCommands && command !== null) {
       change('');
       actions.run(command);

@@ -1,7 +1,8 @@
-/** The section *Privacy* of the group info. Each row decides by itself whether it is shown. */
+/** The section *Privacy* of the group info. Each row decides by itself what it shows. */
 import { useId } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { useCommand } from '../../hooks/use-command.ts';
+import { maySetTimer } from '../../store/group-info.ts';
 import { canSendToGroup, isAdmin } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isCommandEnabled } from '../../store/ui-commands.ts';
@@ -16,9 +17,25 @@ export function PrivacySection() {
       <h3 className="field-label" id={id}>
         {t.groupInfo.privacy}
       </h3>
+      <TimerRow />
       <InviteRestrictionToggle />
       <SafetyCheckButton />
     </section>
+  );
+}
+
+function TimerRow() {
+  const { run } = useActions();
+  const lifetime = useChat(({ status }) => status?.lifetime ?? 0);
+  const maySet = useChat(({ status }) => maySetTimer(status));
+  return (
+    <div className="privacy-row">
+      <div>
+        <p>{t.timer.title}</p>
+        <p className="info-small">{t.timer.state(lifetime)}</p>
+      </div>
+      {maySet && <Button onClick={() => run('disappear')}>{t.timer.change}</Button>}
+    </div>
   );
 }
 

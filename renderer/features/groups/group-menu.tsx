@@ -17,6 +17,7 @@ import {
   ShieldCheck,
   Upload,
   UserPen,
+  Timer,
 } from 'lucide-react';
 import { lazy, use } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -72,7 +73,13 @@ export function GroupMenuItems(props: {
     <>
       {isSelected && group.phase === 'open' && !hasOverview && (
         <Menu.Group className="menu-group">
-          {group.isDirect !== true && (
+          {group.isDirect === true ? (
+            <MenuItem
+              Icon={Timer}
+              label={t.commands.disappear}
+              onClick={() => openDialog({ kind: 'disappear' })}
+            />
+          ) : (
             <MenuItem
               Icon={Info}
               label={t.groupInfo.title}

@@ -69,6 +69,9 @@ export function MessageDetailsPanel(props: {
             )}
           />
         </Fact>
+        {message.expiresAt !== undefined && (
+          <Fact label={t.messageDetails.disappears}>{formatFull(message.expiresAt)}</Fact>
+        )}
         <Fact label={t.messageDetails.number}>
           {seq === null ? explainMissingNumber(status) : t.messageDetails.numberIs(seq)}
           {gap !== '' && <p>{gap}</p>}

@@ -287,7 +287,7 @@ function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
     <div className="row-body">
       <p className="row-problem">
         {content.kind === 'hidden' && <HiddenNote message={props} by={content.by} />}
-        {content.kind === 'erased' && <ErasedNote by={content.by} />}
+        {content.kind === 'erased' && <ErasedNote {...content} />}
         {content.kind === 'unknown' && t.rows.unknown}
       </p>
       {repliesButtonOf(props)}
@@ -296,10 +296,12 @@ function MessageBody(props: MessageLineProps & { readonly isActive: boolean }) {
 }
 
 /** `by` is the admin who has deleted the message, unless its author has. */
-function ErasedNote({ by }: { readonly by: DeviceOrPersonKey | undefined }) {
-  return useChat(({ status }) =>
-    by === undefined ? t.rows.erased : t.rows.erasedBy(authorName(status, by)),
-  );
+function ErasedNote(props: { readonly by?: DeviceOrPersonKey; readonly isExpired?: true }) {
+  const { by, isExpired } = props;
+  return useChat(({ status }) => {
+    if (isExpired) return t.rows.expired;
+    return by === undefined ? t.rows.erased : t.rows.erasedBy(authorName(status, by));
+  });
 }
 
 /** A hidden message shows only who hid it. Admins can unhide or delete it. */

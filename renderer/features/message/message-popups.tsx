@@ -158,11 +158,11 @@ function isAnchoredToButton(opened: Popup): boolean {
   return 'anchor' in opened && opened.anchor instanceof HTMLElement;
 }
 
-/** A deleted message has no actions, an admin can still delete a hidden one, and a read-only group allows only some. */
+/** A message that is deleted or has left the list has no actions, an admin can still delete a hidden one, and a read-only group allows only some. */
 function isStillOffered(state: ChatState, { kind, message }: Popup): boolean {
   const content = messageById(state, message.id)?.content;
   const isDeletingHidden = message.content.kind === 'hidden' && content?.kind === 'hidden';
-  if (content !== undefined && isErasedOrHidden(content) && !isDeletingHidden) return false;
+  if (content === undefined || (isErasedOrHidden(content) && !isDeletingHidden)) return false;
   return (
     kind === 'menu' || kind === 'details' || kind === 'last-copy' || canSendToGroup(state.status)
   );

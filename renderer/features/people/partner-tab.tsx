@@ -20,6 +20,7 @@ export function PartnerTab({ health }: { readonly health: GroupHealth | null }) 
       <p className="details-note">{partner?.departed === true ? health.detail : health.label}</p>
       {isVerified && <p className="details-note">{t.people.compared}</p>}
       <Button onClick={() => openDialog({ kind: 'gallery' })}>{t.gallery.title}</Button>
+      <Button onClick={() => openDialog({ kind: 'disappear' })}>{t.timer.title}</Button>
       {partner !== null && partner.departed !== true && (
         <Button onClick={() => openDialog({ kind: 'safety-number' })}>{t.people.compare}</Button>
       )}

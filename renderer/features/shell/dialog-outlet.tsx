@@ -29,6 +29,10 @@ const SafetyNumberDialog = lazy(async () => ({
   default: (await import('../people/safety-number-dialog.tsx')).SafetyNumberDialog,
 }));
 
+const TimerDialog = lazy(async () => ({
+  default: (await import('../group-info/timer-dialog.tsx')).TimerDialog,
+}));
+
 const Gallery = lazy(async () => ({
   default: (await import('../attachments/gallery.tsx')).Gallery,
 }));
@@ -156,6 +160,8 @@ function OpenDialog() {
       return <BlockDialog who={dialog.who} onClose={close} />;
     case 'safety-number':
       return <SafetyNumberDialog {...dialog} onClose={close} />;
+    case 'disappear':
+      return <TimerDialog {...dialog} onClose={close} />;
     case 'lost-device':
       return <LostDeviceDialog {...dialog} onClose={close} />;
     case 'lock-out':

@@ -10,6 +10,7 @@ import { Button } from '../../ui/button.tsx';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { CallButton } from '../calls/call-slots.tsx';
 import { GroupAvatar, MemberAvatar } from '../group-info/avatars.tsx';
+import { HeaderTimer } from '../group-info/timer-marks.tsx';
 import { GroupMenu } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { HeaderSubtitle } from './header-subtitle.tsx';
@@ -47,6 +48,7 @@ export function HeaderBar({ sides, health }: HeaderBarProps) {
       <div className="header-group">
         <h1 className="header-title">
           <bdi>{title}</bdi>
+          <HeaderTimer />
         </h1>
         {/* The button also covers the group name: in other chat apps a click there shows the members. */}
         <HeaderSubtitle

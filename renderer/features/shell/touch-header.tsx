@@ -12,6 +12,7 @@ import { MenuButton } from '../../ui/menu/menu-button.tsx';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
 import { CallButton } from '../calls/call-slots.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
+import { HeaderTimer } from '../group-info/timer-marks.tsx';
 import { GroupMenuItems } from '../groups/group-menu.tsx';
 import { GroupsButton } from '../groups/groups-button.tsx';
 import { TraceSubscribersButton } from './header-bar.tsx';
@@ -36,6 +37,7 @@ export function TouchHeader(props: {
         {group !== undefined && <GroupAvatar group={group} size="large" />}
         <h1 className="header-title">
           <bdi>{title}</bdi>
+          <HeaderTimer />
         </h1>
         <HeaderSubtitle
           health={health}

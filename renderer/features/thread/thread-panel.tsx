@@ -18,7 +18,7 @@ import type { MessageId, PersonKey } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { draftArgsOf } from '../../store/composer/place.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
-import { PlaceContext, useActions, useChat } from '../../store/store-context.tsx';
+import { PlaceContext, useActions, useChat, useDraft } from '../../store/store-context.tsx';
 import { isClosedToUser, topicById } from '../../store/topics.ts';
 import { IconButton } from '../../ui/icon-button.tsx';
 import { OnDemand } from '../../ui/on-demand.tsx';
@@ -26,6 +26,8 @@ import { useReturnFocus } from '../../ui/return-focus.ts';
 import { useBackGesture } from '../../ui/touch/back-stack.ts';
 import { Composer } from '../composer/composer.tsx';
 import { useMessage } from '../message-text/quote.tsx';
+import { isExpired } from '../../../shared/view/row.ts';
+import { replyCountOf } from '../../store/conversation/threads.ts';
 import './thread-panel.css';
 
 const ThreadReplies = lazy(async () => ({
@@ -45,7 +47,8 @@ export function ThreadPanel(props: {
 }) {
   const { group, isCovered, isCovering, root, selfPerson } = props;
   // A thread belongs to the topic of its first message, from whichever view it is opened.
-  const rootTopic = useMessage(root)?.topic;
+  const rootMessage = useMessage(root);
+  const rootTopic = rootMessage?.topic;
   const topic = useChat((state) => topicById(state, rootTopic)?.id);
   const topicName = useChat((state) => topicById(state, topic)?.name);
   const isClosed = useChat((state) => isClosedToUser(state.status, topicById(state, topic)));
@@ -58,6 +61,14 @@ export function ThreadPanel(props: {
   useReturnFocus();
   useBackGesture(true, close);
   useCloseForConversation(isCovering);
+  const hasDraft = useDraft(place, ({ text }) => text !== '');
+  const hasAnswers = useChat(({ conversation }) =>
+    rootMessage ? replyCountOf(conversation, rootMessage) > 0 : false,
+  );
+  const isGone = rootMessage && isExpired(rootMessage.content) && !hasAnswers && !hasDraft;
+  useEffect(() => {
+    if (isGone) openThread(null);
+  }, [isGone, openThread]);
   useEffect(() => {
     if (panel.current?.contains(document.activeElement) === false) panel.current.focus();
   }, []);

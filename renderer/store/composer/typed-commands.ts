@@ -1,12 +1,14 @@
 /** What a window makes of a line that the terminal would take for a command. Pure. */
 import { isTerminalCommand, type TerminalCommand } from '../../../shared/terminal-commands.ts';
 import type { UiCommand } from '../../../shared/ui-commands.ts';
+import type { DialogState } from '../chat-state.ts';
 
 /** The command that does in a window what the terminal's does without an argument, or that asks for the argument. */
 const COUNTERPARTS: Readonly<Partial<Record<TerminalCommand, UiCommand>>> = {
   '/check': 'diagnostics',
   '/compare': 'safety-number',
   '/devices': 'devices',
+  '/disappear': 'disappear',
   '/event': 'event',
   '/group': 'name-group',
   '/help': 'palette',
@@ -34,4 +36,10 @@ export function terminalCommandIn(text: string): TerminalCommand | null {
 export function counterpartOf(text: string): UiCommand | null {
   const name = text.trim().toLowerCase();
   return (isTerminalCommand(name) && COUNTERPARTS[name]) || null;
+}
+
+/** `/disappear 7d` fills in the timer's dialog, which warns before it sets anything. Null for any other text. */
+export function timerDialogFor(text: string): DialogState | null {
+  const [, typed] = /^\/disappear +(.+)$/i.exec(text.trim()) ?? [];
+  return typed === undefined ? null : { kind: 'disappear', typed };
 }

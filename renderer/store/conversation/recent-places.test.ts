@@ -125,3 +125,11 @@ test('a thread that is opened again has its rows in the tap', async () => {
   expect(finalRowAt(state().thread, 2)).toBe(answer);
   expect(state().thread.isRecalled).toBeUndefined();
 });
+
+test('a place with a message that will disappear is loaded anew', async () => {
+  const { change, goTo } = await start();
+  await goTo('g1');
+  change({ seq: 6, rowCount: 2, rows: [textRow(2, { seq: 6, expiresAt: Date.now() + 5_000 })] });
+  await goTo('g2');
+  expect((await goTo('g1')).inTap).toBeUndefined();
+});

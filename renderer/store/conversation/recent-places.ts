@@ -1,6 +1,7 @@
 /**
  * The places that the user has left last. Going back to one shows its rows in the tap, before the snapshot arrives. A place is dropped at
- * the first event that may concern it, so nothing outdated is shown, such as a deleted text. Pure.
+ * the first event that may concern it, so nothing outdated is shown, such as a deleted text. A place with a message that will
+ * disappear is not kept, since that may be due before any event says so. Pure.
  */
 import type { GroupRef, RendererEvent } from '../../../shared/ipc/contract.ts';
 import { passesFilter } from '../../../shared/view/row.ts';
@@ -39,6 +40,8 @@ export function recentPlacesWith(
   const hasUnread = conversation.thread === undefined && attention.unreadCount > 0;
   const left = { group, groupFields, conversation, files, referencedRows, hasUnread };
   const others = recent.filter((other) => !isAt(other, { ...conversation, group }));
+  const rows = [...conversation.pages.values(), conversation.pending, [...referencedRows.values()]];
+  if (rows.some((some) => some.some((row) => row?.expiresAt !== undefined))) return others;
   return [left, ...others].slice(0, RECENT_PLACES_MAX);
 }
 
@@ -63,8 +66,8 @@ export function reconciled(shown: ConversationState, loaded: ConversationState):
   const printOf = (one: ConversationState): string =>
     JSON.stringify([rowFilterOf(one), one.seq, one.rowCount]);
   if (shown.isRecalled !== true || printOf(shown) !== printOf(loaded)) return loaded;
-  const { latestTimeByPage, listId, pages, viewport } = shown;
-  return { ...loaded, latestTimeByPage, listId, pages, viewport };
+  const { latestTimeByPage, listId, pages, unconfirmedPages, viewport } = shown;
+  return { ...loaded, latestTimeByPage, listId, pages, unconfirmedPages, viewport };
 }
 
 /** The recent places that an event leaves as they are; the same array if that is all of them. */

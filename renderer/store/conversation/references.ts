@@ -72,7 +72,15 @@ export function messageById(
   if (elsewhere !== undefined) return shownPending(elsewhere);
   const row =
     loadedRow(conversation, id) ?? (thread && loadedRow(thread, id)) ?? referencedRows.get(id);
-  return row === undefined || row === null ? row : messageOf(withPendingChanges(conversation, row));
+  if (row !== undefined && row !== null) return messageOf(withPendingChanges(conversation, row));
+  return expiredPending(conversation, id) ?? row;
+}
+
+/** A message that has disappeared before it became final has no row anywhere. */
+function expiredPending({ pending }: ConversationState, id: MessageId): ShownMessage | undefined {
+  const message = pending.find((one) => one.id === id);
+  if (message?.payload.kind !== 'erased') return undefined;
+  return { ...shownPending({ ...message, ...message.payload }), content: message.payload };
 }
 
 /** The position of a loaded or pending message; null for others. */

@@ -80,6 +80,8 @@ export interface ShownMessage {
   readonly writtenAt: number;
   /** Local arrival time, if that was long after the message was written. */
   readonly arrivedAt?: number | undefined;
+  /** See `Row.expiresAt`. */
+  readonly expiresAt?: number | undefined;
   /** Protocol events since the row above. */
   readonly protocolEventsBefore: ProtocolSummary | null;
 }
@@ -279,9 +281,10 @@ function toShownMessage(
     'state' | 'seq' | 'protocolEventsBefore' | 'finalList' | 'repliers' | 'replyCount'
   >,
 ): ShownMessage {
-  const { arrivedAt, author, id, writtenAt, staysInThread, threadRoot, topic } = content;
+  const { arrivedAt, author, expiresAt, id, writtenAt, staysInThread, threadRoot, topic } = content;
   const place = { topic, threadRoot, staysInThread };
-  return { kind: 'message', id, author, writtenAt, content, arrivedAt, ...place, ...progress };
+  const times = { writtenAt, arrivedAt, expiresAt };
+  return { kind: 'message', id, author, content, ...times, ...place, ...progress };
 }
 
 /**

@@ -50,6 +50,7 @@ export const app = {
     'archive-group': 'Gruppe archivieren oder zurückholen',
     pins: 'Angeheftete Nachrichten',
     'group-info': 'Gruppeninfo',
+    disappear: 'Verschwindende Nachrichten …',
     'name-group': 'Gruppe umbenennen …',
     'name-self': 'Deinen Namen ändern …',
     'leave-group': 'Gruppe verlassen …',
@@ -106,6 +107,7 @@ export const app = {
     searchFor: (query: string) => `Nach „${query}“ suchen`,
     writeTo: 'Chat zu zweit',
     keywords: {
+      disappear: 'Timer, Frist, verschwinden, selbstlöschend, disappearing',
       'group-info': 'Privatsphäre, Datenschutz, privacy: nur Admins lassen Leute herein',
       'safety-number': 'verifizieren, überprüfen, verify',
     },

@@ -210,6 +210,7 @@ export const conversation = {
   },
   messageDetails: {
     title: 'Über diese Nachricht',
+    disappears: 'Verschwindet',
     written: 'Geschrieben',
     writtenAt: <Part>(time: string, author: Part) =>
       sentence`${time}, laut dem Computer von ${author}`,

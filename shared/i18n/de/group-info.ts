@@ -1,7 +1,29 @@
 /** German texts about pins, the group's description, and pictures of members and groups. */
 import type { groupInfo as english } from '../en/group-info.ts';
+import { grammarOf } from '../grammar.ts';
+
+const { duration } = grammarOf('de');
 
 export const groupInfo: typeof english = {
+  timer: {
+    title: 'Verschwindende Nachrichten',
+    state: (seconds) =>
+      seconds === 0
+        ? 'Neue Nachrichten bleiben.'
+        : `Neue Nachrichten verschwinden. Frist: ${duration(seconds)}.`,
+    time: (seconds) => (seconds === 0 ? 'Aus' : duration(seconds)),
+    change: 'Frist wählen …',
+    question: 'Frist für neue Nachrichten',
+    own: 'Andere Frist',
+    ownLabel: 'Frist',
+    examples: 'Zum Beispiel 30 Minuten, 8 Stunden oder 3 Tage.',
+    unreadable: 'Gib eine Zahl und eine Einheit ein, von 5 Sekunden bis 100 Jahre.',
+    onlyNew: 'Die Frist beginnt beim Schreiben. Für frühere Nachrichten ändert sich nichts.',
+    copies: 'Mitglieder können weiterhin kopieren oder fotografieren, was sie lesen.',
+    away: 'Wer länger weg ist, sieht die Nachricht nie.',
+    adminsOnly: 'Nur Admins können die Frist ändern.',
+    save: 'Speichern',
+  },
   groupInfo: {
     title: 'Gruppeninfo',
     settings: 'Beschreibung und Einstellungen',

@@ -50,6 +50,7 @@ export const app = {
     'archive-group': 'Archive this group, or take it out',
     pins: 'Pinned messages',
     'group-info': 'Group info',
+    disappear: 'Disappearing messages…',
     'name-group': 'Rename this group…',
     'name-self': 'Change your name…',
     'leave-group': 'Leave this group…',
@@ -108,7 +109,11 @@ export const app = {
     searchFor: (query: string) => `Search for “${query}”`,
     writeTo: 'chat of two',
     /** Further words by which a command is found. */
-    keywords: { 'group-info': 'privacy: only admins let people in', 'safety-number': 'verify' },
+    keywords: {
+      disappear: 'timer, expire, self-destruct',
+      'group-info': 'privacy: only admins let people in',
+      'safety-number': 'verify',
+    },
   },
 
   update: {

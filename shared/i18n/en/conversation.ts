@@ -215,6 +215,7 @@ export const conversation = {
   },
   messageDetails: {
     title: 'About this message',
+    disappears: 'Disappears',
     written: 'Written',
     writtenAt: <Part>(time: string, author: Part) =>
       sentence`${time}, as the computer of ${author} says`,

@@ -1,6 +1,26 @@
-/** Texts about pins, the group's description, and pictures of members and groups. */
+/** Texts about pins, the group's description, and pictures of members and groups, and privacy. */
+import { grammarOf } from '../grammar.ts';
+
+const { duration } = grammarOf('en-GB');
 
 export const groupInfo = {
+  timer: {
+    title: 'Disappearing messages',
+    state: (seconds: number) =>
+      seconds === 0 ? 'New messages stay.' : `New messages disappear after ${duration(seconds)}.`,
+    time: (seconds: number) => (seconds === 0 ? 'Off' : duration(seconds)),
+    change: 'Set timer…',
+    question: 'New messages disappear after',
+    own: 'Your own time',
+    ownLabel: 'Time',
+    examples: 'For example 30 minutes, 8 hours or 3 days.',
+    unreadable: 'Type a number and a unit, from 5 seconds to 100 years.',
+    onlyNew: 'The timer starts when a message is written. Earlier messages don’t change.',
+    copies: 'Members can still copy or photograph what they read.',
+    away: 'Somebody who is away for longer never sees the message.',
+    adminsOnly: 'Only admins can change the timer.',
+    save: 'Save',
+  },
   groupInfo: {
     title: 'Group info',
     settings: 'Description and settings',

@@ -159,6 +159,7 @@ export const MESSAGE_TAPS = {
     args: async (visit) => ({ group: await visit.group(), of: 'group', bytes: picture() }),
   },
   'restrict-info': { ...byAda, request: 'restrictInfo', args: inClub({ isOn: true }) },
+  disappear: { ...byAda, request: 'setLifetime', args: inClub({ seconds: 604_800 }) },
   read: { ...reading, request: 'markRead', args: newestSeq },
   'mark-as-read': { ...reading, request: 'markUnread', args: inClub({ isOn: false }) },
 } satisfies Record<string, Tap>;
