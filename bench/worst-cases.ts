@@ -17,7 +17,7 @@ import { pathologicalTexts } from '../shared/markup/testing/pathological-texts.t
 import { personKeyFrom } from '../shared/model.ts';
 import { keyOf, messageOf } from '../shared/protocol/testing/entries.ts';
 import type { Message } from '../shared/protocol/types.ts';
-import { ProfileDirectory } from '../shared/record/profile-directory.ts';
+import { ProfileDirectory } from '../shared/record/directories/profile-directory.ts';
 import {
   DELETION,
   DEPARTURE,

@@ -1,4 +1,4 @@
-/** Announcements: the admins' messages in a closed topic in which only they write (record/topic-directory.ts). Each counts as a mention. */
+/** Announcements: the admins' messages in a closed topic in which only they write (record/directories/topic-directory.ts). Each counts as a mention. */
 import type { PersonKey, TopicId } from './model.ts';
 import { personKeyOf } from './persons.ts';
 import type { PeerStatus } from './status/peer.ts';

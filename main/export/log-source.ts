@@ -15,7 +15,7 @@ import {
 import { displayNamesOf } from '../../shared/names.ts';
 import type { Entry, Message } from '../../shared/protocol/types.ts';
 import { votersIn } from '../../shared/protocol/wire/entry-codec.ts';
-import { ProfileDirectory } from '../../shared/record/profile-directory.ts';
+import { ProfileDirectory } from '../../shared/record/directories/profile-directory.ts';
 import {
   type DecodedMessage,
   decodedMessageOf,
@@ -25,7 +25,7 @@ import {
 import { pendingJudge, type PendingMessage } from '../../shared/view/pending-message.ts';
 import { isReplayedRecord } from '../../shared/record/record.ts';
 import { type Rulings, Roster } from '../../shared/record/roster/roster.ts';
-import { TopicDirectory } from '../../shared/record/topic-directory.ts';
+import { TopicDirectory } from '../../shared/record/directories/topic-directory.ts';
 import { type TopicAssignments, topicOf } from '../../shared/record/topic.ts';
 import { orderDecodedBacklog } from '../../shared/view/backlog-order.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';

@@ -16,7 +16,7 @@ import {
   normalizeForSearch,
   type ParsedSearch,
 } from '../../shared/view/search-text.ts';
-import { ftsQueryFor } from './search-query.ts';
+import { ftsQueryFor } from './search/search-query.ts';
 import {
   AUTHOR,
   COLUMNS,
@@ -28,7 +28,7 @@ import {
   TOPIC,
   WRITTEN_AT,
 } from './stored-row.ts';
-import { LONGER_WORD, wordsContaining } from './vocabulary-table.ts';
+import { LONGER_WORD, wordsContaining } from './search/vocabulary-table.ts';
 
 /**
  * Each indexed file also has two tables of its own, for its texts and its vocabulary: dropping a table leaves no copy on disk, whereas

@@ -15,7 +15,7 @@ import type { HiddenTable } from './hidden-table.ts';
 import type { ListsTable } from './lists-table.ts';
 import type { MentionsTable } from './mentions-table.ts';
 import type { ProofsTable } from './proofs-table.ts';
-import type { SearchIndex } from './search-index.ts';
+import type { SearchIndex } from './search/search-index.ts';
 import {
   COLUMNS,
   ERASED_ROW,

@@ -51,8 +51,8 @@ import { OpenLists } from './open-lists.ts';
 import { PlaceUnreadCounts } from './place-unread.ts';
 import { ProofsTable } from './proofs-table.ts';
 import { RowWriter, type CommitTiming, type Tables } from './row-writer.ts';
-import { SearchIndex } from './search-index.ts';
-import { type JumpTarget, parseJumpTarget } from './search-query.ts';
+import { SearchIndex } from './search/search-index.ts';
+import { type JumpTarget, parseJumpTarget } from './search/search-query.ts';
 import {
   CALL_ROW,
   CAN_BE_UNREAD,

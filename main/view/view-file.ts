@@ -14,7 +14,7 @@ import { PROOFS_LAYOUT } from './proofs-table.ts';
 import { SUMMARY_NAMES } from './stored-row.ts';
 import { THREADS_LAYOUT } from './threads-index.ts';
 import { TOPICS_LAYOUT } from './topics-table.ts';
-import { VOCABULARY_LAYOUT } from './vocabulary-table.ts';
+import { VOCABULARY_LAYOUT } from './search/vocabulary-table.ts';
 
 export const VIEW_FILE = 'view.db';
 

@@ -9,7 +9,7 @@ import {
   LIST_PRESETS,
 } from '../../../shared/record/list.ts';
 import { INTERVALS, type Rule, type Schedule } from '../../../shared/record/schedule.ts';
-import { findTopicByName } from '../../../shared/record/topic-directory.ts';
+import { findTopicByName } from '../../../shared/record/directories/topic-directory.ts';
 import { resultLines } from '../../../shared/i18n/row-text.ts';
 import type { TerminalCommand } from '../../../shared/terminal-commands.ts';
 import { ok, type Result } from '../../../shared/util/result.ts';

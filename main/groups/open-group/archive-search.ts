@@ -7,7 +7,7 @@ import { foldPending, pendingHidingsOf } from '../../../shared/view/fold-pending
 import type { RowIndex } from '../../../shared/view/row.ts';
 import { isEmptySearch, matchingTopicIds, parseSearch } from '../../../shared/view/search-text.ts';
 import type { ListedArchive } from '../../view/archive-index.ts';
-import { parseJumpTarget } from '../../view/search-query.ts';
+import { parseJumpTarget } from '../../view/search/search-query.ts';
 import type { Conversation } from '../conversation/conversation.ts';
 import type { PeerHandle } from '../peer-handle/peer-handle.ts';
 import type { GroupFiles } from './group-files.ts';

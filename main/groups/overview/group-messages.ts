@@ -29,7 +29,7 @@ import {
   parseSearch,
   searchableTextOf,
 } from '../../../shared/view/search-text.ts';
-import { startOf } from '../../view/search-query.ts';
+import { startOf } from '../../view/search/search-query.ts';
 import type { GroupSession } from '../session/group-session.ts';
 import { senderLabelOf } from '../../../shared/sender.ts';
 

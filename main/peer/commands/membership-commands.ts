@@ -19,7 +19,7 @@ import {
 } from '../../../shared/model.ts';
 import { seniorNamesakeOf } from '../../../shared/names.ts';
 import { personsOf, selfMemberOf } from '../../../shared/persons.ts';
-import type { BrowserPolicy } from '../../../shared/record/learner-directory.ts';
+import type { BrowserPolicy } from '../../../shared/record/directories/learner-directory.ts';
 import type { Appointment, RecordedInvite } from '../../../shared/record/membership.ts';
 import {
   APPOINTMENT,

@@ -23,7 +23,7 @@ import {
   findTopicByName,
   normalizeTopicName,
   TOPICS_MAX,
-} from '../../../shared/record/topic-directory.ts';
+} from '../../../shared/record/directories/topic-directory.ts';
 import { type TopicAction, topicIdIn } from '../../../shared/record/topic.ts';
 import type { TapId, Tapped } from '../../../shared/taps.ts';
 import { mayWriteIn, type Writing } from '../../../shared/topic-rights.ts';

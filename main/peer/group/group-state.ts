@@ -11,7 +11,7 @@ import type { ConnectedPeer } from '../../../shared/protocol/ready.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
 import { deviceDeletionIn } from '../../../shared/record/device-deletion.ts';
 import { deletingAdminIn } from '../../../shared/record/erasure.ts';
-import { LearnerDirectory } from '../../../shared/record/learner-directory.ts';
+import { LearnerDirectory } from '../../../shared/record/directories/learner-directory.ts';
 import type { Admission } from '../../../shared/record/membership.ts';
 import { Roster } from '../../../shared/record/roster/roster.ts';
 import { must } from '../../../shared/util/assert.ts';

@@ -10,7 +10,7 @@ import {
 import type { ReaderDeps } from '../../../shared/archive/streams.ts';
 import { ARCHIVE_ENDING, archiveFileName } from '../../../shared/files/archive-name.ts';
 import { t } from '../../../shared/i18n/texts.ts';
-import { findTopicByName } from '../../../shared/record/topic-directory.ts';
+import { findTopicByName } from '../../../shared/record/directories/topic-directory.ts';
 import type { ChatActions } from '../../store/chat-actions.ts';
 import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';

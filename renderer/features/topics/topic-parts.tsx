@@ -5,7 +5,7 @@ import { use, useState } from 'react';
 import { useShallow } from 'zustand/react/shallow';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TopicId, TopicView } from '../../../shared/model.ts';
-import { findTopicByName } from '../../../shared/record/topic-directory.ts';
+import { findTopicByName } from '../../../shared/record/directories/topic-directory.ts';
 import { err } from '../../../shared/util/result.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { useIncrementalList } from '../../hooks/use-incremental-list.ts';

@@ -1,7 +1,7 @@
 /** One simulated peer's derived state: the product's roster, profile directory and fold, fed as a real peer feeds them. */
 import type { MessageId, PeerKey } from '../../model.ts';
 import type { Entry, Message } from '../../protocol/types.ts';
-import { ProfileDirectory } from '../../record/profile-directory.ts';
+import { ProfileDirectory } from '../../record/directories/profile-directory.ts';
 import { isControlRecord } from '../../record/record.ts';
 import { Roster } from '../../record/roster/roster.ts';
 import { type MessageChange, rowAfter } from '../../view/changes.ts';

@@ -10,7 +10,7 @@ import {
   type NewList,
 } from '../../../../shared/record/list.ts';
 import { INTERVALS } from '../../../../shared/record/schedule.ts';
-import { findTopicByName } from '../../../../shared/record/topic-directory.ts';
+import { findTopicByName } from '../../../../shared/record/directories/topic-directory.ts';
 import { ok, type Result } from '../../../../shared/util/result.ts';
 import { isSeries } from '../../../../shared/view/recurrence.ts';
 import { seatedIn, waitingListOf } from '../../../../shared/view/seats.ts';

@@ -1,21 +1,21 @@
 /** Full-text search of a view: the FTS5 index of message texts, and an index of rows by day for date ranges. */
 import type { SqlDatabase } from '#platform/sql';
-import type { TopicView } from '../../shared/model.ts';
-import type { DisplayNames } from '../../shared/names.ts';
-import { containsUrl } from '../../shared/record/link-preview.ts';
-import { DAY_MS } from '../../shared/util/durations.ts';
-import type { RowIndex } from '../../shared/view/row.ts';
+import type { TopicView } from '../../../shared/model.ts';
+import type { DisplayNames } from '../../../shared/names.ts';
+import { containsUrl } from '../../../shared/record/link-preview.ts';
+import { DAY_MS } from '../../../shared/util/durations.ts';
+import type { RowIndex } from '../../../shared/view/row.ts';
 import {
   searchableTextOf,
   normalizeForSearch,
   type ParsedSearch,
   attachmentKindOf,
   matchingTopicIds,
-} from '../../shared/view/search-text.ts';
-import { bytesOfHex, hexOf } from '../util/bytes.ts';
-import { wallNow } from '../util/clock.ts';
-import { LAST_BODIES } from './changes-table.ts';
-import { ADDED_LABELS } from './lists-table.ts';
+} from '../../../shared/view/search-text.ts';
+import { bytesOfHex, hexOf } from '../../util/bytes.ts';
+import { wallNow } from '../../util/clock.ts';
+import { LAST_BODIES } from '../changes-table.ts';
+import { ADDED_LABELS } from '../lists-table.ts';
 import { ftsQueryFor } from './search-query.ts';
 import {
   COLUMNS,
@@ -27,7 +27,7 @@ import {
   attachmentsInBody,
   WRITTEN_AT,
   TOPIC,
-} from './stored-row.ts';
+} from '../stored-row.ts';
 import { VocabularyTable } from './vocabulary-table.ts';
 
 /** Changed texts buffered before a flush; each may have 64 KiB. */

@@ -1,8 +1,8 @@
 /** Who may say that a member is a learner, which learner keeps an id, and who may forbid learners. */
-import { keyOf, memberOf, messageOf } from '../protocol/testing/entries.ts';
+import { keyOf, memberOf, messageOf } from '../../protocol/testing/entries.ts';
 import { LearnerDirectory } from './learner-directory.ts';
-import { BROWSER_POLICY, decodeValue, encodeValue, LEARNER } from './record-types.ts';
-import { encodeRecord } from './record.ts';
+import { BROWSER_POLICY, decodeValue, encodeValue, LEARNER } from '../record-types.ts';
+import { encodeRecord } from '../record.ts';
 import { expect, test } from 'vitest';
 
 const [ADMIN, ADMITTER, MIA, NOOR, OUTSIDER] = [1, 2, 3, 4, 5];

@@ -1,10 +1,10 @@
 /** Permissions on topics, and which message a topic assignment applies to. */
-import { idOf, keyOf, messageOf } from '../protocol/testing/entries.ts';
-import type { Message } from '../protocol/types.ts';
-import { TOPIC } from './record-types.ts';
-import { unsignedWith } from './testing/unsigned.ts';
+import { idOf, keyOf, messageOf } from '../../protocol/testing/entries.ts';
+import type { Message } from '../../protocol/types.ts';
+import { TOPIC } from '../record-types.ts';
+import { unsignedWith } from '../testing/unsigned.ts';
 import { findTopicByName, TopicDirectory } from './topic-directory.ts';
-import { type TopicAssignments, type TopicAction, topicOf } from './topic.ts';
+import { type TopicAssignments, type TopicAction, topicOf } from '../topic.ts';
 import { expect, test } from 'vitest';
 
 const topic = 'c0ffee00c0ffee00';

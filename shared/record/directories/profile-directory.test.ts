@@ -1,11 +1,11 @@
 /** The group name, member names, departures and feature flags, as derived from control records. */
-import { keyOf, messageOf } from '../protocol/testing/entries.ts';
-import type { Message } from '../protocol/types.ts';
-import { encodeUtf8 } from '../protocol/wire/utf8.ts';
+import { keyOf, messageOf } from '../../protocol/testing/entries.ts';
+import type { Message } from '../../protocol/types.ts';
+import { encodeUtf8 } from '../../protocol/wire/utf8.ts';
 import { ProfileDirectory } from './profile-directory.ts';
-import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from './record-types.ts';
-import { Roster } from './roster/roster.ts';
-import { unsigned, unsignedWith } from './testing/unsigned.ts';
+import { DEPARTURE, FEATURES, GROUP_NAME, MEMBER_NAME, TEXT } from '../record-types.ts';
+import { Roster } from '../roster/roster.ts';
+import { unsigned, unsignedWith } from '../testing/unsigned.ts';
 import { expect, test } from 'vitest';
 
 const [ada, ben] = [keyOf(1), keyOf(2)];

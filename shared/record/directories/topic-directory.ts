@@ -4,16 +4,16 @@
  * If the opener is no admin, that admin takes the opener's place.
  * Pending records apply too, so that topics work without a quorum.
  */
-import type { MessageId, PersonKey, Seq, TopicId, TopicView } from '../model.ts';
-import type { Message } from '../protocol/types.ts';
-import type { TopicState } from '../topic-rights.ts';
-import { sanitizeLine } from '../util/sanitize-line.ts';
-import { type SignatureCheck, verifiedPayloadOf } from './payload.ts';
-import { TOPIC } from './record-types.ts';
-import { recordTypeOf } from './record.ts';
-import type { Roster } from './roster/roster.ts';
-import type { Rulings } from './roster/rulings.ts';
-import type { TopicAction } from './topic.ts';
+import type { MessageId, PersonKey, Seq, TopicId, TopicView } from '../../model.ts';
+import type { Message } from '../../protocol/types.ts';
+import type { TopicState } from '../../topic-rights.ts';
+import { sanitizeLine } from '../../util/sanitize-line.ts';
+import { type SignatureCheck, verifiedPayloadOf } from '../payload.ts';
+import { TOPIC } from '../record-types.ts';
+import { recordTypeOf } from '../record.ts';
+import type { Roster } from '../roster/roster.ts';
+import type { Rulings } from '../roster/rulings.ts';
+import type { TopicAction } from '../topic.ts';
 
 /** Topics per group, including closed ones. Every status report contains all of them. */
 export const TOPICS_MAX = 1_000;

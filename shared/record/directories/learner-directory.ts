@@ -1,12 +1,12 @@
 /** The state that follows from the records about learners, members that never ask for a vote. */
-import type { PeerInfo, MessageId, PeerId, PeerKey, Seq } from '../model.ts';
-import type { Learner } from '../protocol/ready.ts';
-import type { Message } from '../protocol/types.ts';
-import type { ValueOf } from './declaration.ts';
-import { type SignatureCheck, type PayloadOfKind, verifiedPayloadOf } from './payload.ts';
-import { BROWSER_POLICY, LEARNER } from './record-types.ts';
-import { recordTypeOf } from './record.ts';
-import type { Roster } from './roster/roster.ts';
+import type { PeerInfo, MessageId, PeerId, PeerKey, Seq } from '../../model.ts';
+import type { Learner } from '../../protocol/ready.ts';
+import type { Message } from '../../protocol/types.ts';
+import type { ValueOf } from '../declaration.ts';
+import { type SignatureCheck, type PayloadOfKind, verifiedPayloadOf } from '../payload.ts';
+import { BROWSER_POLICY, LEARNER } from '../record-types.ts';
+import { recordTypeOf } from '../record.ts';
+import type { Roster } from '../roster/roster.ts';
 
 /** Says whether a member is a learner, and under which id. */
 type LearnerStatement = ValueOf<typeof LEARNER>;

@@ -11,13 +11,13 @@ import {
   type PeerKey,
   type PersonKey,
   type Seq,
-} from '../model.ts';
-import type { Message } from '../protocol/types.ts';
-import type { AppAnnouncement } from './contents.ts';
-import { type SignatureCheck, payloadOf } from './payload.ts';
-import { FEATURES } from './record-types.ts';
-import { isControlRecord, recordTypeOf } from './record.ts';
-import type { Roster } from './roster/roster.ts';
+} from '../../model.ts';
+import type { Message } from '../../protocol/types.ts';
+import type { AppAnnouncement } from '../contents.ts';
+import { type SignatureCheck, payloadOf } from '../payload.ts';
+import { FEATURES } from '../record-types.ts';
+import { isControlRecord, recordTypeOf } from '../record.ts';
+import type { Roster } from '../roster/roster.ts';
 
 type Persons = Pick<
   Roster,

@@ -1,7 +1,7 @@
 /** Translates a parsed search into an FTS5 query and a time range. */
-import { type DeviceOrPersonKey, type Seq, TIME_MAX } from '../../shared/model.ts';
-import type { DisplayNames } from '../../shared/names.ts';
-import { asciiDigits } from '../../shared/util/digits.ts';
+import { type DeviceOrPersonKey, type Seq, TIME_MAX } from '../../../shared/model.ts';
+import type { DisplayNames } from '../../../shared/names.ts';
+import { asciiDigits } from '../../../shared/util/digits.ts';
 import {
   nameMatches,
   isEmptySearch,
@@ -10,7 +10,7 @@ import {
   normalizeForSearch,
   type ParsedSearch,
   type SearchTerm,
-} from '../../shared/view/search-text.ts';
+} from '../../../shared/view/search-text.ts';
 
 export interface SearchQuery {
   /** FTS5 MATCH expression; empty if every text matches. */
