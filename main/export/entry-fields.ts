@@ -121,6 +121,10 @@ function pickFields({
   return { message, occurrence, option, on, ...everyTime };
 }
 
+function optionFields({ label, message, option, seats }: PayloadOfKind<'option'>): object {
+  return { message, option, label, seats };
+}
+
 function pictureFields(picture: PictureFile | null): object | null {
   return picture && { digest: picture.digest, size: picture.size };
 }
@@ -138,10 +142,8 @@ export function payloadFields(payload: Payload): {
       return textFields(payload);
     case 'pick':
       return { picks: pickFields(payload) };
-    case 'option': {
-      const { label, message, option, seats } = payload;
-      return { addsOption: { message, option, label, seats } };
-    }
+    case 'option':
+      return { addsOption: optionFields(payload) };
     case 'closing':
       return { closes: { message: payload.message, asAdmin: payload.asAdmin } };
     case 'schedule': {
