@@ -45,7 +45,9 @@ function expire(fake) {
   fake.answers.far = [gone];
   fake.answers.snapshot = snapshot({ conversation: conversationOf([{ ...answer, rowIndex: 1 }]) });
   const shift = { isShifted: true, removed: [1], elsewhere: [gone] };
-  act(() => fake.emit('rows-changed', { ...changeTo({ ...answer, rowIndex: 1 }), ...shift }));
+  act(() => {
+    fake.emit('rows-changed', { ...changeTo({ ...answer, rowIndex: 1 }), ...shift });
+  });
 }
 
 async function choose(item: string) {

@@ -27,3 +27,16 @@ test('playback stops when its own message is deleted, but not another', async ()
   expect(screen.queryByRole('region', { name: 'Song.wav' })).toBeNull();
   expect(usePlayer.getState().address).toBeNull();
 });
+
+test('playback stops when its message disappears', async () => {
+  const conversation = conversationOf([textRow(1)]);
+  const gone = textRow(1, { kind: 'erased', isExpired: true, staysInThread: true });
+  const fake = createFakeBridge({ snapshot: snapshot({ conversation }), far: [gone] });
+  renderApp(fake);
+  await screen.findByText('message 1');
+  const song = { address: attachmentUrl('here', gone.id), title: 'Song.wav', isOn: true, at: 3 };
+  act(() => usePlayer.setState({ ...song, isRowVisible: false }));
+  const shift = { seq: 1, isShifted: true, removed: [1], elsewhere: [gone] };
+  await act(async () => fake.emit('rows-changed', { ...changeTo(), ...shift }));
+  await expect.poll(() => usePlayer.getState().address).toBeNull();
+});

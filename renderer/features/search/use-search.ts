@@ -151,7 +151,7 @@ function useMergedHits(result: SearchOutcome | null, limit: number) {
     const found = findNewHits(state, result.query, result.searched, limit + 1);
     if (found.length > limit) return { hits: found.slice(0, limit), isTruncated: true };
     const hits = [...found.filter(({ row }) => !indexedIds.has(row.id)), ...indexed];
-    // An expiry changes the conversation, which runs this again.
+    // oxlint-disable-next-line react/purity -- an expiry changes the conversation, which runs this again
     const current = hits.filter(({ row }) => (row.expiresAt ?? Infinity) > Date.now());
     return {
       hits: current.filter((hit) => !isGoneSince(conversation, hit, blocks)),
