@@ -201,7 +201,8 @@ class DirectoryFromLog {
   }
 
   get info(): NonNullable<ExportSource['info']> {
-    const { description, pins } = this.#info;
+    const { description } = this.#info;
+    const pins = this.#info.pinsAt(Date.now());
     return { pins, ...(description !== null && { description }) };
   }
 

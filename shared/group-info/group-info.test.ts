@@ -63,7 +63,7 @@ function infoAfter(
   for (const message of messages) {
     info.applyPending(message, rights);
     // Reading caches the state, which later records must update.
-    void info.pins;
+    info.pinsAt(0);
   }
   if (state === 'final') for (const message of messages) info.applyFinal(message, rights);
   return info;
@@ -125,22 +125,22 @@ describe.each(['pending', 'final'] as const)('%s records', (state) => {
       [[1, CLEO]],
     ],
   ])('%s', (_, records, expected) => {
-    expect(infoAfter(state, records).pins).toMatchObject(
+    expect(infoAfter(state, records).pinsAt(0)).toMatchObject(
       expected.map(([n, by]) => ({ message: idOf(n), by: keyOf(by) })),
     );
   });
 
   test('forged pins and deletions have no effect', () => {
-    expect(infoAfter(state, [pins(BEN, 1)], 0).pins).toEqual([]);
-    expect(infoAfter(state, [pins(BEN, 1), deletes(BEN, 1)], 1).pins).toHaveLength(1);
-    expect(infoAfter(state, [deletes(BEN, 1), pins(BEN, 1)], 0).pins).toHaveLength(1);
+    expect(infoAfter(state, [pins(BEN, 1)], 0).pinsAt(0)).toEqual([]);
+    expect(infoAfter(state, [pins(BEN, 1), deletes(BEN, 1)], 1).pinsAt(0)).toHaveLength(1);
+    expect(infoAfter(state, [deletes(BEN, 1), pins(BEN, 1)], 0).pinsAt(0)).toHaveLength(1);
   });
 
   test('pins beyond the limit push out no earlier one', () => {
-    const { pins: kept } = infoAfter(
+    const kept = infoAfter(
       state,
       Array.from({ length: PINS_MAX + 5 }, (_, i) => pins(BEN, i + 1)),
-    );
+    ).pinsAt(0);
     expect([kept.length, kept.at(-1)?.message]).toEqual([PINS_MAX, idOf(1)]);
   });
 

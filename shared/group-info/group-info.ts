@@ -4,7 +4,7 @@
  *
  * - Every member may change the group info, unless an admin has restricted that to admins.
  * - A description ends when its text is deleted. The one before it does not return.
- * - A pin ends when its message is deleted or hidden. Unhiding does not restore it.
+ * - A pin ends when its message is deleted, hidden or expired. Unhiding does not restore it.
  * - A member's picture is set by that member alone. An heir has the earlier person's until they set or remove one.
  */
 import {
@@ -96,7 +96,7 @@ type Rights = Pick<
 /** The info at one point of the log. */
 class InfoState {
   /** Oldest first, each with the author of its message. */
-  pins = new Map<MessageId, PinView & { readonly author: PersonKey }>();
+  pins = new Map<MessageId, PinView & { readonly author: PersonKey; readonly expiresAt: number }>();
   /** The text, or the id of the DESCRIPTION that has it. */
   description: DescriptionView | (RecordSource & { readonly adopts: MessageId }) | null = null;
   picture: PictureRecord | null = null;
@@ -138,10 +138,11 @@ class InfoState {
     const attribution = { by: record.by, at: record.at };
     switch (change.verb) {
       case 'pin': {
-        const { author, message } = change;
-        const isFull = this.pins.size >= PINS_MAX;
-        if (isFull || this.pins.has(message) || this.isGone(message, author)) return;
-        this.pins.set(message, { message, author, ...attribution });
+        const { author, expiresAt = Infinity, message } = change;
+        if (this.pins.has(message) || this.isGone(message, author)) return;
+        if (this.pins.size >= PINS_MAX) this.#dropExpiredPin(record.at);
+        if (this.pins.size < PINS_MAX)
+          this.pins.set(message, { message, author, expiresAt, ...attribution });
         return;
       }
       case 'unpin':
@@ -159,6 +160,13 @@ class InfoState {
       case 'restrict':
         this.isRestricted = change.isOn;
     }
+  }
+
+  /** The new pin's time decides, so that all peers agree. Only the pin that expires first goes, since its author's clock may be ahead. */
+  #dropExpiredPin(at: number): void {
+    const expired = [...this.pins.values()].filter(({ expiresAt }) => expiresAt <= at);
+    const [first] = expired.sort((a, b) => a.expiresAt - b.expiresAt);
+    if (first !== undefined) this.pins.delete(first.message);
   }
 
   #hide(messageId: MessageId, isHidden: boolean): void {
@@ -291,11 +299,18 @@ export class GroupInfo {
     return this.#withPending;
   }
 
-  /** The latest pin first. */
-  get pins(): readonly PinView[] {
+  /** The pins whose messages have not expired by `now`, the latest first. */
+  pinsAt(now: number): readonly PinView[] {
     return [...this.#current.pins.values()]
+      .filter(({ expiresAt }) => expiresAt > now)
       .map(({ at, by, message }) => ({ message, by, at }))
       .reverse();
+  }
+
+  /** When the next pin after `now` expires; Infinity if none does. */
+  nextPinExpiry(now: number): number {
+    const times = [...this.#current.pins.values()].map(({ expiresAt }) => expiresAt);
+    return Math.min(...times.filter((time) => time > now));
   }
 
   get description(): DescriptionView | null {

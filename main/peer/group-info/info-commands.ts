@@ -23,9 +23,11 @@ import {
   MEMBER_NAME,
   MEMBER_PICTURE,
 } from '../../../shared/record/record-types.ts';
+import { expiryOf } from '../../../shared/record/record.ts';
 import type { TapId, Tapped } from '../../../shared/taps.ts';
 import { recordOf } from '../record/encoded-record.ts';
 import { type Result, err, ok } from '../../../shared/util/result.ts';
+import { wallNow } from '../../util/clock.ts';
 import { CLOSED_BEFORE_STORED, badCommand, onlyAdminsCan } from '../command-errors.ts';
 import { memberNameError, nameError } from '../peer-options.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -84,13 +86,14 @@ export class InfoCommands {
   }: { isOn: boolean; message: MessageId } & Tapped): Promise<SendOutcome> {
     return this.#enqueueCommand(async () => {
       const { history, info } = this.#deps;
-      const isPinned = info.pins.some((pin) => pin.message === message);
+      const pins = info.pinsAt(wallNow());
+      const isPinned = pins.some((pin) => pin.message === message);
       if (!isOn)
         return isPinned
           ? this.#change({ verb: 'unpin', message }, tap)
           : badCommand('no-change', 'that message is not pinned');
       if (isPinned) return badCommand('no-change', 'that message is pinned already');
-      if (info.pins.length >= PINS_MAX)
+      if (pins.length >= PINS_MAX)
         return badCommand('too-many-pins', `a group has at most ${PINS_MAX} pins`);
       const found = await history.find(message);
       if (found === null)
@@ -101,7 +104,11 @@ export class InfoCommands {
         return badCommand('message-deleted', 'that message is deleted or hidden');
       if (kind !== 'text')
         return badCommand('wrong-kind', 'only a text, a file or a list can be pinned');
-      return this.#change({ verb: 'pin', message, author }, tap);
+      const expiresAt = expiryOf(found.body);
+      return this.#change(
+        { verb: 'pin', message, author, ...(expiresAt !== null && { expiresAt }) },
+        tap,
+      );
     });
   }
 

@@ -5,6 +5,7 @@ import type { MemberDevice, PersonKey, PictureView } from '../../../shared/model
 import type { Message } from '../../../shared/protocol/types.ts';
 import { latestHeirOf } from '../../../shared/record/roster/inheritances.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
+import { wallNow } from '../../util/clock.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import type { ServiceParts } from '../services/parts.ts';
@@ -26,6 +27,9 @@ export class InfoIndex implements MessageListener, StatusExtension {
   /** The people with a current device. Empty while nobody has a picture. */
   #people: ReadonlySet<PersonKey> = new Set();
 
+  /** When a pin of the last status event expires. */
+  #nextPinExpiry = Infinity;
+
   constructor(deps: InfoIndexDeps) {
     this.#deps = deps;
     this.info = new GroupInfo(deps.group.hasValidSignature);
@@ -40,9 +44,15 @@ export class InfoIndex implements MessageListener, StatusExtension {
     if (hasChanged && !isReplay) status.invalidate();
   }
 
+  afterTurn(): void {
+    if (this.#nextPinExpiry !== Infinity && wallNow() >= this.#nextPinExpiry)
+      this.#deps.status.invalidate();
+  }
+
   /** Call after records or the roster have changed. The picture of a person who is no longer a member is freed too, unless an heir has it or may get it. */
   refresh(): void {
     this.#colours = null;
+    this.#nextPinExpiry = this.info.nextPinExpiry(wallNow());
     const all = [this.info, this.#deps.repeater].flatMap((source) => source.picturesToKeep());
     const kept = [...new Map(all.map((one) => [one.picture.message, one])).values()];
     this.#people = kept.length === 0 ? new Set() : this.#currentPeople();
@@ -66,7 +76,8 @@ export class InfoIndex implements MessageListener, StatusExtension {
 
   /** The status with the group info, and with each member's colour and picture. */
   extend(status: PeerStatus): PeerStatus {
-    const { description, isRestricted, picture, pins } = this.info;
+    const { description, isRestricted, picture } = this.info;
+    const pins = this.info.pinsAt(wallNow());
     return {
       ...status,
       members: status.members.map((member) => this.#withColourAndPicture(member)),

@@ -10,6 +10,7 @@ import {
   struct,
   text,
   u32,
+  u53,
   variants,
   where,
 } from './combinators.ts';
@@ -33,8 +34,8 @@ export const description = struct({
 });
 
 export const infoChange = variants('verb', {
-  /** `author` wrote the pinned message. A peer that keeps no conversation view needs it to recognise the deletion that ends the pin. */
-  pin: struct({ message: messageId, author: personKey }),
+  /** `author` wrote the pinned message. A peer that keeps no conversation view needs it to recognise the deletion that ends the pin. `expiresAt` is the message's. */
+  pin: struct({ message: messageId, author: personKey, expiresAt: last(u53) }),
   unpin: struct({ message: messageId }),
   /** An empty text removes the description. Only stored logs have another text here, where it can't be erased. */
   describe: struct({ text: descriptionText }),
