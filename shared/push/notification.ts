@@ -53,6 +53,7 @@ export function payloadOfPush(push: DuePush, names: Omit<PushedMessage, 'text'>)
       { ...names, text: '' },
     );
   const { personal } = shown;
+  const text = (shown.expiresAt ?? null) === null ? summaryOf(shown) : '';
   if (personal?.kind === 'approval-request') return guestPush(subscription, names.groupName);
   if (personal !== undefined) {
     const { locale = '', notice: reminder = '', zone = '' } = subscription.reminder ?? {};
@@ -66,9 +67,9 @@ export function payloadOfPush(push: DuePush, names: Omit<PushedMessage, 'text'>)
         ...subscription,
         ...('message' in personal && { navigate: `${navigate}&message=${personal.message}` }),
         notice: previews ? words : unread,
-        previews: previews && shown.text !== '',
+        previews: previews && text !== '',
       },
-      { groupName: names.groupName, author: words, text: shown.text },
+      { groupName: names.groupName, author: words, text },
     );
   }
   const { size } = new Set(
@@ -81,7 +82,7 @@ export function payloadOfPush(push: DuePush, names: Omit<PushedMessage, 'text'>)
       navigate: `${navigate}&message=${messageOf(shown)}`,
       notice: previews ? notice : (summary ?? notice),
     },
-    { ...names, text: summaryOf(shown), summary },
+    { ...names, text, summary },
   );
 }
 

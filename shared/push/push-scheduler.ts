@@ -73,6 +73,8 @@ export type PushAlert = {
       /** Asked late, because the topic's records may come with the text. */
       readonly isAnnouncement?: () => boolean;
       text: string;
+      /** Of the message, or of the list that the alert is about. No push has such a text, since nobody can take a push back. */
+      expiresAt?: number | null;
       readonly file?: Attachment;
       readonly program?: string;
       /** The persons that the text mentions or replies to; null stands for everybody. */

@@ -337,10 +337,11 @@ export class PushSender implements MailPushSender {
   }
 }
 
-/** For how long the notification is true: a call's while it rings, and a reminder's until its event begins. */
+/** For how long the notification is true: a call's while it rings, a message's until it expires, and a reminder's until its event begins. */
 function lifetimeOf({ shown, subscriber }: DuePush): number {
   if (shown.kind === 'direct' && shown.news.kind === 'calling')
     return Math.min(RING_MS, shown.news.until - wallNow());
-  if (shown.kind !== 'text' || shown.personal?.kind !== 'reminder') return Infinity;
+  if (shown.kind !== 'text') return Infinity;
+  if (shown.personal?.kind !== 'reminder') return (shown.expiresAt ?? Infinity) - wallNow();
   return beginningOf(shown.personal, subscriber.subscription.reminder?.zone ?? 'UTC') - wallNow();
 }

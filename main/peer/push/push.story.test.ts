@@ -98,6 +98,15 @@ test('one of two computers notifies the closed pages that want to hear of a mess
   expect(log.some(({ body }) => Buffer.from(body).includes(closed.target.vapidKey))).toBe(false);
 });
 
+test('a push tells of a message that will expire, but not what it says', async () => {
+  const { ada, joinPhone } = await startGroup();
+  const phone = await joinPhone(11, { notice: 'New message' });
+  await phone.peer.close();
+  valueOf(await ada.expiries.setLifetime({ seconds: 600 }));
+  await ada.messages.sendText({ text: 'secret' });
+  await until(() => expect(phone.bodies()).toEqual(['Ada: New message']));
+});
+
 test('a timed mute holds back pushes, also of mentions, until it is over', async () => {
   const { ada, joinPhone, service } = await startGroup();
   const muted = await joinPhone(11, { mutedUntil: Date.now() + 3_600_000 });

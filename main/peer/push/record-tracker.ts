@@ -9,6 +9,7 @@ import type { Message } from '../../../shared/protocol/types.ts';
 import type { TextAlert } from '../../../shared/push/push-scheduler.ts';
 import type { Text } from '../../../shared/record/contents.ts';
 import { payloadOf, type PayloadOfKind } from '../../../shared/record/payload.ts';
+import { expiryOf } from '../../../shared/record/record.ts';
 import { approvalKeyOf, approvalRecordIn } from '../../../shared/record/roster/approvals.ts';
 import { titleOf } from '../../../shared/record/schedule.ts';
 import { reminderIn } from '../../../shared/reminders.ts';
@@ -87,7 +88,9 @@ export class PushRecordTracker {
     const { group, history } = this.#deps;
     const lookups = this.#replies.splice(0).map(async ([alert, target]) => {
       if (alert.personal !== undefined) {
-        alert.text = await this.#questionOf(target);
+        const list = await history.find(target).catch(() => null);
+        alert.expiresAt = list && expiryOf(list.body);
+        alert.text = list === null ? '' : await this.#questionOf(target);
         return;
       }
       await this.#wordChange(alert, target);
@@ -115,11 +118,9 @@ export class PushRecordTracker {
     edit.mentioned.splice(0, Infinity, ...added);
   }
 
-  /** The list's question after its edits; empty if this peer lacks the list, or it is deleted or hidden. */
+  /** The list's question after its edits; empty if it is deleted or hidden. */
   async #questionOf(list: MessageId): Promise<string> {
-    const { history, listIndex } = this.#deps;
-    if ((await history.find(list).catch(() => null)) === null) return '';
-    const result = await listIndex.resultSoFar(list).catch(() => null);
+    const result = await this.#deps.listIndex.resultSoFar(list).catch(() => null);
     this.#trackedOf(list).listAuthor = result?.author ?? null;
     return result?.list.event ? titleOf(result.text) : (result?.text ?? '');
   }
@@ -255,6 +256,7 @@ export class PushRecordTracker {
       author,
       sentAt,
       text,
+      expiresAt: expiryOf(record.body),
       ...(file && { file }),
       ...(program !== undefined && { program }),
       topic,
@@ -266,6 +268,7 @@ export class PushRecordTracker {
         directories.topics.all.some((one) => one.id === topic && one.isForAnnouncements),
       mentioned: mentions.map(({ who }) => who),
       isValid: () =>
+        wallNow() < (alert.expiresAt ?? Infinity) &&
         !isTakenBack(tracked, group.personOf(author)) &&
         group.roster.isAuthorised(author) &&
         (isTrusted ??= history.isTrusted(record)),
