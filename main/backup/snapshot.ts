@@ -7,7 +7,9 @@ import { constants, copyFile, readdir, rm, stat, writeFile } from 'node:fs/promi
 import { basename, dirname, isAbsolute, join, relative, sep } from 'node:path';
 import type { PeerError } from '../../shared/model.ts';
 import { backupFilesOf } from '../groups/settings/data-root.ts';
+import { expireDetached } from '../peer/data-folder/detached-file.ts';
 import { describeStale } from '../peer/data-folder/stale-folder.ts';
+import { expiredAmong } from '../peer/files/expiry-markers.ts';
 import { DATABASE_FILE } from '../peer/storage/file-names.ts';
 import type { DatabasePin } from '../peer/storage/sqlite-log-store.ts';
 import { GROUPS_FOLDER, pinRunningDatabase } from '../platform/control-socket.ts';
@@ -99,6 +101,7 @@ export async function copyGroup(
     to,
     (name) => name !== except && name !== SERVER_FOLDER && !NOT_COPIED.test(name),
   );
+  await expireDetached(to, Date.now());
   return warnings;
 }
 
@@ -146,7 +149,7 @@ async function copyTree(
   isWanted: (name: string) => boolean = () => true,
 ): Promise<void> {
   makePrivateFolder(to);
-  for (const { name } of await entriesIn(from)) {
+  for (const name of await unexpiredNamesIn(from)) {
     if (!isWanted(name)) continue;
     // Follows symlinks: the blob store may be on another drive.
     const found = await stat(join(from, name)).catch(ignoreMissing);
@@ -160,6 +163,13 @@ async function copyTree(
 async function copyIfExists(from: string, to: string): Promise<void> {
   const copied = await copyFile(from, to, constants.COPYFILE_FICLONE).catch(ignoreMissing);
   if (copied !== null) fsyncPath(to);
+}
+
+/** The names in a folder, without those of blobs that have expired while no peer ran. */
+export async function unexpiredNamesIn(folder: string): Promise<readonly string[]> {
+  const names = (await entriesIn(folder)).map(({ name }) => name);
+  const hasExpired = expiredAmong(names, Date.now());
+  return names.filter((name) => !hasExpired(name));
 }
 
 export async function entriesIn(folder: string): Promise<readonly Dirent[]> {

@@ -27,7 +27,7 @@ import {
 } from './backup-task.ts';
 import { type FileTask, readerOf, runInScratch } from './file-task.ts';
 import { progressReader } from './progress-reader.ts';
-import { copyApp, entriesIn, ignoreMissing, isInside } from './snapshot.ts';
+import { copyApp, entriesIn, ignoreMissing, isInside, unexpiredNamesIn } from './snapshot.ts';
 
 interface SourceFile {
   /** The data root or its snapshot. */
@@ -80,7 +80,7 @@ async function isReadable(task: FileTask, keyFor: KeyFor): Promise<boolean> {
 
 /** Skips the names that a restore would refuse. Only other programs create them, such as `.DS_Store`. */
 async function collect(base: string, folder: string, into: SourceFile[]): Promise<void> {
-  for (const { name } of await entriesIn(join(base, folder))) {
+  for (const name of await unexpiredNamesIn(join(base, folder))) {
     const path = folder + name;
     const found = await stat(join(base, path)).catch(ignoreMissing);
     if (found?.isDirectory() === true) await collect(base, `${path}/`, into);

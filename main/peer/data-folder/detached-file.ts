@@ -6,8 +6,10 @@ import { files } from '#platform/files';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { readMessages, writeMessages } from '../../../shared/protocol/wire/entry-codec.ts';
+import { dueTimeOf, expiredForm } from '../../../shared/record/expiry.ts';
 import type { Logger } from '../../util/logger.ts';
 import type { StateWriter } from '../../util/state-writer.ts';
+import { sha256 } from '../keys/identity.ts';
 import { appendFrames, readFrames, rewriteFrames } from './frame-file.ts';
 
 export const DETACHED_FILE = 'detached.bin';
@@ -89,6 +91,17 @@ export async function readDetached(folder: string): Promise<readonly Message[]> 
 /** Adds detached messages to a data folder on which no peer runs. */
 export function writeDetached(folder: string, messages: readonly Message[]): Promise<void> {
   return appendFrames(files.join(folder, DETACHED_FILE), [encodeBatch(messages)]);
+}
+
+/** Erases the detached messages that are due in a data folder on which no peer runs. */
+export async function expireDetached(folder: string, now: number): Promise<void> {
+  const stored = await readDetached(folder);
+  const isDue = ({ body }: Message): boolean => dueTimeOf(body) <= now;
+  if (!stored.some(isDue)) return;
+  const erased = stored.map((one) =>
+    isDue(one) ? { ...one, body: expiredForm(sha256, one.body) } : one,
+  );
+  await rewriteFrames(files.join(folder, DETACHED_FILE), [encodeBatch(erased)]);
 }
 
 function encodeBatch(messages: readonly Message[]): Uint8Array {

@@ -9,7 +9,8 @@ import { crypto } from '#platform/crypto';
 import { files, type TemporaryCopies } from '#platform/files';
 import { fileDigest, FILE_CHUNK_BYTES, fileChunkCount } from '../../../shared/files/chunks.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
-import { Timeouts } from '../../util/clock.ts';
+import { Timeouts, wallNow } from '../../util/clock.ts';
+import { expiredAmong } from './expiry-markers.ts';
 import { fileErrorCode } from '../../util/file-error.ts';
 import { sha256 } from '../keys/identity.ts';
 import { FileImport } from './import.ts';
@@ -31,7 +32,7 @@ export const COMPLETE_SUFFIX = '.list';
 const PARTIAL_SUFFIX = '.fetching';
 const NOTHING = new Uint8Array(0);
 /** Matches the names that this app creates, and captures the digest. Other files in the folder are left alone. */
-const BLOB_FILE_NAME = /^(?:new-[0-9a-f-]{36}|([0-9a-f]{64})(?:\.[a-z]+(?:-[0-9a-f]{64})?)?)$/;
+const BLOB_FILE_NAME = /^(?:new-[0-9a-f-]{36}|([0-9a-f]{64})(?:\.[a-z]+(?:-[0-9a-f]{64}|-\d+)?)?)$/;
 /** Delay before a failed removal is retried. On Windows it fails while another program has the file open. */
 const RETRY_MS = 60_000;
 
@@ -83,7 +84,7 @@ export class BlobStore {
 
   /**
    * Opens the folder. `sizesOf` returns the sizes that undeleted records claim for a digest; unreferenced blobs are
-   * removed, except the complete ones of a log that `mayLackRecords`. Complete blobs are recognised by name, without being read. Partial ones are scanned in the background, see
+   * removed, except the complete ones of a log that `mayLackRecords`, unless they have expired. Complete blobs are recognised by name, without being read. Partial ones are scanned in the background, see
    * {@link idle}.
    */
   static async open(
@@ -97,12 +98,13 @@ export class BlobStore {
     // The folder is created with the first blob.
     const entries = await files.list(folder).catch(() => []);
     const names = new Set(entries.filter((entry) => !entry.isFolder).map(({ name }) => name));
+    const hasExpired = expiredAmong(names, wallNow());
     const unfinished: string[] = [];
     for (const name of names) {
       const [matchedName, digest = ''] = BLOB_FILE_NAME.exec(name) ?? [];
       if (matchedName === undefined) continue;
       const sizes = sizesOf(digest);
-      const isKept = mayLackRecords && names.has(digest + COMPLETE_SUFFIX);
+      const isKept = mayLackRecords && names.has(digest + COMPLETE_SUFFIX) && !hasExpired(name);
       if (sizes.length === 0 && !isKept) await tryRemove(files.join(folder, name));
       else if (name !== digest) continue;
       else if (sizes.length === 0) await store.#trackUnclaimed(digest);

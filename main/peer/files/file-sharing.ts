@@ -30,6 +30,7 @@ import { DownloadPreferences } from './download-preferences.ts';
 import { DownloadQueue } from './download-queue.ts';
 import { evictionCandidates, precedingPeers, RECENT_USE_MS } from './eviction.ts';
 import { FileExchange } from './exchange.ts';
+import { ExpiryMarkers } from './expiry-markers.ts';
 import { ExportHold, type FetchProgress } from './export-hold.ts';
 import { FileIndex, type IndexedRecord, RECENT_FILE_MS } from './file-index.ts';
 import { HolderRegistry } from './holders.ts';
@@ -85,6 +86,7 @@ export interface FileSharingOptions {
 interface Components {
   readonly blobs: BlobStore;
   readonly markers: MarkerFiles;
+  readonly expiryMarkers: ExpiryMarkers;
   readonly preferences: DownloadPreferences;
   readonly holders: HolderRegistry;
   readonly exchange: FileExchange;
@@ -159,6 +161,7 @@ export class FileSharing implements QuotaTenant {
       return;
     }
     this.#components = this.#assemble(blobs, markers);
+    for (const digest of this.#index.files.keys()) this.#markExpiry(digest);
     this.#quota.add(this);
     this.#components.downloads.resume();
     const deferred = this.#deferred ?? [];
@@ -225,7 +228,12 @@ export class FileSharing implements QuotaTenant {
       blobs,
       preferences,
     });
-    return { downloads, exchange, holders, markers, blobs, preferences };
+    const expiryMarkers = new ExpiryMarkers(markers);
+    return { downloads, exchange, expiryMarkers, holders, markers, blobs, preferences };
+  }
+
+  #markExpiry(digest: string): void {
+    this.#components?.expiryMarkers.update(digest, this.#index.sentWith(digest));
   }
 
   async close(): Promise<void> {
@@ -254,6 +262,7 @@ export class FileSharing implements QuotaTenant {
       const record = this.#applyRecord(message);
       if (record === null) return;
       const { digest, known } = record;
+      this.#markExpiry(digest);
       downloads.updateUsage(digest);
       if (this.#isDownloaded(digest)) {
         // Other peers may have the file through a message that has not arrived here yet.
@@ -278,6 +287,7 @@ export class FileSharing implements QuotaTenant {
       for (const { author, message } of this.#index.replacePictures(this.#pictures))
         this.#applyDeletion(message, author);
       for (const { digest } of this.#pictures) {
+        this.#markExpiry(digest);
         downloads.updateUsage(digest);
         if (!this.#isDownloaded(digest) && !exchange.isWanted(digest))
           downloads.fetchIfQuotaAllows(digest, wallNow());
@@ -301,7 +311,7 @@ export class FileSharing implements QuotaTenant {
   /** Removes the files of the messages that are due. */
   removeExpired(now: number): void {
     this.#afterLoad(() => {
-      for (const { author, expiresAt, message } of [...this.#index.sent.values()])
+      for (const { author, expiresAt, message } of this.#index.sent.values())
         if ((expiresAt ?? Infinity) <= now) this.#applyDeletion(message, author);
     });
   }
@@ -325,6 +335,7 @@ export class FileSharing implements QuotaTenant {
     const removed = this.#index.remove(id, by);
     if (removed === null) return;
     const { digest, known } = removed;
+    this.#markExpiry(digest);
     const size = this.#components?.blobs.presenceOf(digest)?.size;
     if (known.isReferenced && (size === undefined || known.sizes.includes(size))) return;
     if (!known.isReferenced) {
