@@ -47,6 +47,8 @@ const ownHistory = v.object({
   to: hashes,
   seq: count,
   madeAt: count,
+  /** The earliest expiry of a message in it. */
+  expiresAt: v.optional(count),
   upload,
   /** The history pointer; null once a letter has announced it. */
   pointer: v.nullable(pointer),

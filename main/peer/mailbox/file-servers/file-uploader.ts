@@ -137,13 +137,13 @@ export class FileUploader {
     return held.filter(isRecent);
   }
 
-  /** Called at the start: forgets old uploads, and discards those whose files were deleted or replaced just before the last stop. */
+  /** Called at the start: discards the uploads whose files were deleted, replaced or have expired, and forgets old ones unless their files will expire. */
   async pruneUploads(): Promise<void> {
     const { files, mailStore } = this.#deps;
     for (const [message, { checkedAt }] of Object.entries(mailStore.data.blobs.files)) {
       const file = files.index.sent.get(message);
       if (file === undefined && (await this.#isObsolete(message))) this.#discard(message);
-      else if (ageOf(Math.max(checkedAt, file?.sentAt ?? 0)) > RETENTION_MS)
+      else if (!file?.expiresAt && ageOf(Math.max(checkedAt, file?.sentAt ?? 0)) > RETENTION_MS)
         delete mailStore.data.blobs.files[message];
     }
   }

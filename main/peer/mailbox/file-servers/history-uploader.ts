@@ -13,6 +13,7 @@ import { encodeSegment, type Letter } from '../../../../shared/mailbox/letter.ts
 import { staggerMsOf } from '../../../../shared/mailbox/planner.ts';
 import { RETENTION_MS } from '../../../../shared/mailbox/state.ts';
 import type { PeerKey, Seq } from '../../../../shared/model.ts';
+import { dueTimeOf } from '../../../../shared/record/expiry.ts';
 import { shortKeyOf } from '../../../../shared/short-key.ts';
 import { DAY_MS, HOUR_MS } from '../../../../shared/util/durations.ts';
 import { hexOf } from '../../../util/bytes.ts';
@@ -193,11 +194,14 @@ export class HistoryUploader {
     return ageOf(madeAt) < lifetimeMs && this.#devicesAmong(to.map(shortKeyOf)).some(lacks);
   }
 
-  /** A history that no server has taken yet is sealed anew after a deletion. */
+  /** A history that no server has taken yet is sealed anew after a deletion or an expiry. */
   #discardIfOutdated(): void {
+    const { erasures, wakeWithin } = this.#deps;
     const history = this.#unannounced;
-    if (history === undefined || this.#deletionsAtSealing === this.#deps.erasures.deletionCount)
-      return;
+    if (history === undefined) return;
+    const leftMs = (history.expiresAt ?? Infinity) - wallNow();
+    if (leftMs > 0 && this.#deletionsAtSealing === erasures.deletionCount)
+      return wakeWithin(Math.min(leftMs, HOUR_MS));
     this.#discard(history);
     for (const device of history.to) this.#deps.deviceState(device).announcedAt = 0;
   }
@@ -225,11 +229,14 @@ export class HistoryUploader {
     const key = secureRandomBytes(BLOB_KEY_BYTES);
     const { seq } = checkpoint;
     const parts: string[] = [];
+    let expiresAt = Infinity;
     while (from <= seq && parts.length < HISTORY_PARTS_MAX) {
       const entries = await store.readEntries({ from, to: seq, bytesMax: FILE_CHUNK_BYTES });
       const segment = await composer.segmentOf(entries);
       if (segment === null || isClosed()) return false;
       from += entries.length;
+      for (const { body, kind } of entries)
+        if (kind === 'message') expiresAt = Math.min(expiresAt, dueTimeOf(body));
       const position = { index: parts.length, isLast: from > seq };
       const part = sealPart(key, position, encodeSegment(segment));
       const hash = await hashOfPart(part);
@@ -240,7 +247,15 @@ export class HistoryUploader {
     const pointer = { to: to.map(shortKeyOf), key: hexOf(key), parts, checkpoint };
     for (const device of to) this.#deps.deviceState(device).announcedAt = wallNow();
     if (from <= seq) logger.info('history-too-large', { seq });
-    else blobs.histories.push({ to, seq, madeAt: wallNow(), upload: newUpload(parts), pointer });
+    else
+      blobs.histories.push({
+        to,
+        seq,
+        madeAt: wallNow(),
+        upload: newUpload(parts),
+        pointer,
+        ...(expiresAt < Infinity && { expiresAt }),
+      });
     mailStore.scheduleSave();
     return true;
   }
