@@ -133,7 +133,9 @@ export class GroupFiles {
   forward(
     attachment: Attachment,
     file: CompleteFile,
-    caption: Pick<GroupArgs<'forwardFile'>, 'tap' | 'text'>,
+    caption: Pick<GroupArgs<'forwardFile'>, 'tap' | 'text'> & {
+      readonly expiresAt?: number | null;
+    },
   ): Promise<ResponseTo<'forwardFile'>> {
     return catchingDiskErrors(async () => {
       const { files, messages } = await this.#peerHandle.whenRunning();

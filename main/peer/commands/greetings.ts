@@ -118,6 +118,7 @@ function greetingOf(text: string): Greeting {
   return { kind: 'greeting', text, sentAt: wallNow(), salt, isPosted: false };
 }
 
+/** A greeting stays: its author has seen no timer, and an expiry would give the second copy another id. */
 function requestOf({ salt, sentAt, text }: Greeting): RecordRequest {
-  return { type: TEXT, content: encodeUtf8(text), sentAt, salt: bytesOfHex(salt) };
+  return { type: TEXT, content: encodeUtf8(text), sentAt, salt: bytesOfHex(salt), expiresAt: null };
 }

@@ -102,11 +102,14 @@ interface NewText extends MessagePlacement {
   readonly mentions?: readonly Mention[];
 }
 
-interface NewListMessage extends NewList, Pick<NewText, 'text' | 'topic'> {
+/** For a message that is sent again. Without `expiresAt` it follows the group's timer. */
+type OwnExpiry = Pick<EncodedRecord, 'expiresAt'>;
+
+interface NewListMessage extends NewList, OwnExpiry, Pick<NewText, 'text' | 'topic'> {
   readonly schedule?: Schedule | undefined;
 }
 
-interface FileCaption extends NewText, Tapped {
+interface FileCaption extends NewText, OwnExpiry, Tapped {
   readonly withoutMentions?: boolean;
   /** A screen-sized copy of a picture. It follows the message if some member may need it. */
   readonly reducedPicture?: Uint8Array | undefined;
@@ -171,9 +174,13 @@ export class MessageCommands {
   }
 
   /** Sends a list; the text is its question. With a schedule it is an event, the text is its title, and its lifetime counts from its end. */
-  sendList({ schedule, tap, text, topic, ...list }: NewListMessage & Tapped): Promise<SendOutcome> {
-    const expiresAt =
-      schedule && this.#deps.expiries.expiryFrom(Math.max(wallNow(), endOf(schedule)));
+  sendList(given: NewListMessage & Tapped): Promise<SendOutcome> {
+    const { expiries } = this.#deps;
+    const { schedule, tap, text, topic, ...rest } = given;
+    const {
+      expiresAt = schedule && expiries.expiryFrom(Math.max(wallNow(), endOf(schedule))),
+      ...list
+    } = rest;
     const followUps: SendCompletion['followUps'] = (message) => {
       if (schedule === undefined) return [];
       const change = { message, schedule, isCancelled: false, notice: null };
@@ -231,7 +238,10 @@ export class MessageCommands {
       files.dropUnsent(file.digest).then(() => rejection);
     const encoded = this.#encodeFile(file, caption);
     if (!encoded.ok) return reject(encoded);
-    const sent = await outbox.sendEncoded(encoded.value, caption.tap);
+    const sent = await outbox.sendEncoded(
+      { ...encoded.value, expiresAt: caption.expiresAt },
+      caption.tap,
+    );
     if (sent.ok && caption.reducedPicture !== undefined)
       await this.#deps.reducedPictures.sendIfNeeded({
         message: sent.value,
@@ -263,9 +273,14 @@ export class MessageCommands {
   }
 
   /** Sends a text from another group, without mentions. */
-  forwardText({ tap, text }: { readonly text: string } & Tapped): Promise<SendOutcome> {
+  forwardText({
+    expiresAt,
+    tap,
+    text,
+  }: { readonly text: string } & OwnExpiry & Tapped): Promise<SendOutcome> {
     const checked = this.#nonEmptyText(text);
-    return checked.ok ? this.#deps.outbox.send(TEXT, { text }, tap) : Promise.resolve(checked);
+    if (!checked.ok) return Promise.resolve(checked);
+    return this.#deps.outbox.sendEncoded({ ...recordOf(TEXT, { text }), expiresAt }, tap);
   }
 
   /** Edits one of the user's messages. */

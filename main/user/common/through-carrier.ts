@@ -161,3 +161,13 @@ function identityIn(
   const host = must(session.settings, 'an open group is stored').host;
   return { id: null, name, host, port: 0 };
 }
+
+/** Gives a group that replaces `former` the timer of that one, unless it has its own. False if the record could not be stored. */
+export async function copyLifetime(
+  former: ActiveMembership,
+  { peer }: ActiveMembership,
+): Promise<boolean> {
+  const seconds = former.status.lifetime;
+  if (seconds === undefined || peer.status().lifetime !== undefined) return true;
+  return (await peer.expiries.setLifetime({ seconds })).ok;
+}

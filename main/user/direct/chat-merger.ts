@@ -1,5 +1,6 @@
 /** Moves what the user has written in a chat that has lost the tie-break into the winning one, and ends the losing chat. */
 import { type ActiveMembership, activeMembershipOf } from '../common/active-membership.ts';
+import { copyLifetime } from '../common/through-carrier.ts';
 import { type ChatFinder, chatStageOf } from './chat-finder.ts';
 import type { DirectContext } from './direct-context.ts';
 import { moveMessages } from './move-messages.ts';
@@ -14,7 +15,8 @@ export async function mergeChats(
   const { ref } = from.session;
   const draft = (): string => drafts.textOf(ref);
   if (draft() === '') windows.replace(ref, to.session.ref);
-  const isMoved = await moveMessages(from, to, context.directStore);
+  const isMoved =
+    (await moveMessages(from, to, context.directStore)) && (await copyLifetime(from, to));
   const currentFrom = activeMembershipOf(from.session);
   if (
     !isMoved ||

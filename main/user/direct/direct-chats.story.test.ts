@@ -176,40 +176,47 @@ async function notesIn(app: TestApp, group: string): Promise<number> {
 test.each([
   ['the same group', 'Choir'],
   ['different groups', 'Chess'],
-])('two who begin at once in %s end up in one chat, with every message', async (_, bens) => {
-  const [ada, ben] = await openApps('Ada', 'Ben');
-  for (const group of new Set(['Choir', bens])) await meet(group, ada, ben);
-  const sides = [
-    [ada, 'Choir', 'Ben'],
-    [ben, bens, 'Ada'],
-  ] as const;
-  await ben.quit();
-  for (const [app, group, to] of sides) {
-    if (app === ben) {
-      await Promise.all([ada.quit(), ben.start()]);
-      await until(() => expect(ben.groupNames).toContain(bens));
+])(
+  'two who begin at once in %s end up in one chat, with every message and its expiry',
+  async (_, bens) => {
+    const [ada, ben] = await openApps('Ada', 'Ben');
+    for (const group of new Set(['Choir', bens])) await meet(group, ada, ben);
+    const sides = [
+      [ada, 'Choir', 'Ben'],
+      [ben, bens, 'Ada'],
+    ] as const;
+    await ben.quit();
+    for (const [app, group, to] of sides) {
+      if (app === ben) {
+        await Promise.all([ada.quit(), ben.start()]);
+        await until(() => expect(ben.groupNames).toContain(bens));
+      }
+      valueOf(await writeTo(app, group, to));
+      // Without proofs of their devices, the other person has a number in the second group.
+      const title = app.groupNames.find((name) => name.startsWith(to))!;
+      await app.say(title, `from ${app.name}`);
+      valueOf(await peerIn(app, title).expiries.setLifetime({ seconds: 86_400 }));
+      const { files } = app.group(title).openGroup!;
+      valueOf(await files.beginFileImport({ size: 3 }));
+      valueOf(await files.appendToFileImport({ bytes: Uint8Array.of(1, 2, 3) }));
+      valueOf(await files.sendFile({ ...FILE, text: `file of ${app.name}`, replyTo: null }));
     }
-    valueOf(await writeTo(app, group, to));
-    // Without proofs of their devices, the other person has a number in the second group.
-    const title = app.groupNames.find((name) => name.startsWith(to))!;
-    await app.say(title, `from ${app.name}`);
-    const { files } = app.group(title).openGroup!;
-    valueOf(await files.beginFileImport({ size: 3 }));
-    valueOf(await files.appendToFileImport({ bytes: Uint8Array.of(1, 2, 3) }));
-    valueOf(await files.sendFile({ ...FILE, text: `file of ${app.name}`, replyTo: null }));
-  }
-  await ada.start();
-  await untilChatting(ada, ben, ['file of Ada', 'file of Ben', 'from Ada', 'from Ben']);
-  for (const [app, , to] of sides) {
-    const files = app
-      .group(to)
-      .snapshot()
-      .conversation.rows.flatMap((row) => (row.kind === 'text' && row.file?.size) || []);
-    expect(files).toEqual([3, 3]);
-    // An invitation that arrives after its sender has joined the other chat shows until its withdrawal arrives.
-    await until(() => expect(invitersAt(app)).toEqual([]));
-  }
-});
+    await ada.start();
+    await untilChatting(ada, ben, ['file of Ada', 'file of Ben', 'from Ada', 'from Ben']);
+    for (const [app, , to] of sides) {
+      const files = app
+        .group(to)
+        .snapshot()
+        .conversation.rows.flatMap((row) => (row.kind === 'text' && row.file?.size) || []);
+      expect(files).toEqual([3, 3]);
+      const { rows } = app.group(to).snapshot().conversation;
+      const expiring = rows.flatMap((row) => (row.expiresAt === undefined ? [] : row.text));
+      expect(new Set(expiring)).toEqual(new Set(['file of Ada', 'file of Ben']));
+      // An invitation that arrives after its sender has joined the other chat shows until its withdrawal arrives.
+      await until(() => expect(invitersAt(app)).toEqual([]));
+    }
+  },
+);
 
 test('a block holds for new chats, in all groups and on all devices, and sends the writer nothing', async () => {
   const [ada, ben] = await openApps('Ada', 'Ben');

@@ -1,7 +1,7 @@
 /**
  * Delivers the first messages of a direct chat that its addressee has not joined yet. Only the founder can admit the addressee, so a
  * copy is sent as an encrypted note in the group that both are in, and can be read while the founder is offline. The note is deleted
- * once it is outdated.
+ * once it is outdated. It has no text that will expire, since its addressee stores what it says.
  */
 import { encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { sha256 } from '../../peer/keys/identity.ts';
@@ -25,6 +25,7 @@ export async function sendFirstTexts(
   if (openGroup === null) return sent;
   const first = (await ownTextsIn(chat, openGroup))
     .filter(({ text }) => text !== '' && text.length <= FIRST_TEXT_LENGTH_MAX)
+    .filter(({ expiresAt }) => expiresAt === undefined)
     .slice(0, FIRST_TEXTS_MAX);
   const texts = first.map(({ text }) => text);
   const times = first.map(({ writtenAt }) => writtenAt);

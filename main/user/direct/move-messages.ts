@@ -55,21 +55,24 @@ export async function ownTextsIn(
   return own;
 }
 
+/** The copy keeps the expiry that its author saw, whatever the timer of the new chat. */
 function resend(
   row: TextRow,
   source: OpenGroup,
   target: OpenGroup,
 ): Promise<Result<unknown, PeerError>> {
-  const { file, id, list, text } = row;
+  const { expiresAt = null, file, id, list, text } = row;
   const completeFile = source.files.completeFile(id);
   if (file !== undefined && completeFile !== null)
-    return target.files.forward(file, completeFile, { text });
+    return target.files.forward(file, completeFile, { expiresAt, text });
   if (list !== undefined && list.event?.isCancelled !== true)
     return runCommand(target.peerHandle, ({ messages }) =>
-      messages.sendList({ ...list, schedule: list.event, text }),
+      messages.sendList({ ...list, expiresAt, schedule: list.event, text }),
     );
   // If the user has removed the file from this disk, send only its name and caption.
   const plain =
     file === undefined ? textWithSchedule(row, 'anywhere') : `${file.name} ${text}`.trim();
-  return runCommand(target.peerHandle, ({ messages }) => messages.forwardText({ text: plain }));
+  return runCommand(target.peerHandle, ({ messages }) =>
+    messages.forwardText({ expiresAt, text: plain }),
+  );
 }

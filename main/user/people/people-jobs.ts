@@ -12,7 +12,12 @@ import { notReady } from '../../groups/error-text.ts';
 import { NOTE_RECIPIENTS_MAX } from '../../peer/note.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { ActiveMembership } from '../common/active-membership.ts';
-import { type Contact, deviceKeysOf, foundThrough } from '../common/through-carrier.ts';
+import {
+  type Contact,
+  copyLifetime,
+  deviceKeysOf,
+  foundThrough,
+} from '../common/through-carrier.ts';
 import {
   type Attempt,
   attemptOf,
@@ -87,6 +92,7 @@ export async function workOn(context: PeopleContext, job: PeopleJob): Promise<At
       if (!founded.ok) return attemptOf(founded);
       const former = context.book.groupWith(job.succeeds ?? '');
       if (former === undefined && isStillMember(context, job.succeeds ?? '')) return LATER;
+      if (former !== undefined && !(await copyLifetime(former, founded.value))) return LATER;
       for (const { group: origin, person } of job.people)
         inviteOnce(context, founded.value, { carrier: { origin }, person });
       if (former === undefined) return DONE;
