@@ -436,6 +436,8 @@ export type WarningCode =
   | 'DAMAGED'
   /** A file of state could not be written, and the peer keeps trying. `about` is its path. */
   | 'UNSAVED'
+  /** A message of the user has expired before any other device confirmed it. */
+  | 'UNDELIVERED'
   /** Clock skew: the other peers' clocks agree, and this computer's is far off. */
   | 'CLOCK';
 

@@ -132,6 +132,17 @@ describe('over connections', () => {
     await expectHealed(group, id, [...HISTORY, 'unsent 1', 'unsent 2']);
   });
 
+  test('the damaged database goes when a message in it expires', async () => {
+    const group = await talkingGroup();
+    valueOf(await group.peer(ADA).peer.expiries.setLifetime({ seconds: 120 }));
+    await group.commit(ADA, 'zqsecret');
+    await group.kill();
+    DAMAGE.bytes(group.dataOf(CLEO), 'old 20.');
+    await group.start(CLEO);
+    expect(databaseFilesIn(group.dataOf(CLEO))).toContain('lockstep.db.damaged');
+    await until(() => expect(group.holdersOf('zqsecret')).not.toContain(CLEO), 130_000);
+  });
+
   test('a bad frame in the write-ahead log costs no later write', async () => {
     const group = await talkingGroup();
     await group.kill(ADA, BEN);

@@ -27,6 +27,8 @@ export function warningText(error: PeerError): string {
       return versionErrorText(error);
     case 'DAMAGED':
       return t.errors.damaged(error.about ?? '');
+    case 'UNDELIVERED':
+      return t.errors.undelivered;
     case 'CLOCK':
       return error.about === undefined ? t.errors.clock : t.errors.clockEndsInvite(error.about);
     default:

@@ -41,6 +41,8 @@ export const ERASED = 0x80;
 const EXPIRES = 0x80;
 /** Milliseconds since 1970. */
 export const EXPIRY_BYTES = 6;
+/** An expiry is handled as two halves, because integer arithmetic is faster than a float's remainder. */
+const U24_END = 0x100_0000;
 
 /** Random salt before the content. */
 export const SALT_BYTES = 16;
@@ -177,17 +179,24 @@ function hasExpiry(bytes: Uint8Array): boolean {
 /** When a record expires, milliseconds since 1970, also if it is erased. Null if it stays, or is malformed. */
 export function expiryOf(bytes: Uint8Array): number | null {
   if (!hasExpiry(bytes) || saltAt(bytes) === null) return null;
-  let time = 0;
-  for (let at = HEADER_BYTES; at < HEADER_BYTES + EXPIRY_BYTES; at++)
-    time = time * 256 + (bytes[at] as number);
-  return time;
+  return u24At(bytes, HEADER_BYTES) * U24_END + u24At(bytes, HEADER_BYTES + 3);
+}
+
+function u24At(bytes: Uint8Array, at: number): number {
+  return (
+    ((bytes[at] as number) << 16) | ((bytes[at + 1] as number) << 8) | (bytes[at + 2] as number)
+  );
 }
 
 /** The most significant byte comes first, so that the bytes sort like the times. */
 export function writeExpiry(time: number, into: Uint8Array, at: number): void {
-  let rest = Math.min(time, 256 ** EXPIRY_BYTES - 1);
-  for (let i = EXPIRY_BYTES - 1; i >= 0; i--, rest = Math.floor(rest / 256))
-    into[at + i] = rest % 256;
+  const capped = Math.min(time, U24_END * U24_END - 1);
+  const high = Math.floor(capped / U24_END);
+  const low = capped - high * U24_END;
+  for (let i = 0; i < 3; i++) {
+    into[at + i] = high >>> (16 - 8 * i);
+    into[at + 3 + i] = low >>> (16 - 8 * i);
+  }
 }
 
 /** The type byte, with the {@link ERASED} bit if it is set. Undefined if there is no record. */

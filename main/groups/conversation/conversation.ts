@@ -34,6 +34,7 @@ import { type ArrivalInfo, lateArrival } from '../../../shared/view/late-arrival
 import type { PendingOrder } from '../../../shared/view/pending-order.ts';
 import { passesFilter, type Row, type RowFilter, type RowIndex } from '../../../shared/view/row.ts';
 import { type Clocks, correctedTimeOf } from '../../../shared/view/written-at.ts';
+import { wallNow } from '../../util/clock.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { createGuard } from '../../util/guard.ts';
 import type { ViewUpdate } from '../../view/view-messages.ts';
@@ -218,9 +219,19 @@ export class Conversation {
     return changed;
   }
 
-  /** Takes the final messages that are due out of the rows. */
-  expire(): void {
+  /** Takes the messages that are due out of the rows. Returns the pending ones among them, for display. */
+  expire(): readonly PendingMessage[] {
     this.#viewHandle.expire();
+    const now = wallNow();
+    return this.pending.flatMap(({ expiresAt = Infinity, id, payload }) => {
+      const isGone = payload.kind === 'opaque' || (payload.kind === 'erased' && payload.isExpired);
+      if (expiresAt > now || isGone === true) return [];
+      const hasRow = ['text', 'erased', 'unknown'].includes(payload.kind);
+      return (
+        this.erasePending(id, hasRow ? { kind: 'erased', isExpired: true } : { kind: 'opaque' }) ??
+        []
+      );
+    });
   }
 
   /** Builds the rows anew, after the content of final entries has changed. */

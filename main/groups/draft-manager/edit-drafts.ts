@@ -1,4 +1,4 @@
-/** Discards the draft of an edit when its message is deleted, because the draft contains that message's text. */
+/** Discards the draft of an edit when its message is deleted or has expired, because the draft contains that message's text. */
 import type { GroupEvent } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { foldPending } from '../../../shared/view/fold-pending.ts';
@@ -8,9 +8,10 @@ import type { SettingsStore } from '../settings/settings-store.ts';
 /** Whether one of this user's messages may have been deleted with this event, or while the group was closed. */
 export function mayIncludeDeletion(event: GroupEvent): boolean {
   if (event.kind === 'message-durable') return event.payload.payload.kind === 'deletion';
-  if (event.kind === 'rows-changed')
-    return event.payload.rows.some(({ kind }) => kind === 'erased');
-  return event.kind === 'phase-changed';
+  if (event.kind === 'message-pending')
+    return event.payload.some(({ payload }) => payload.kind === 'erased');
+  // An expired message leaves the rows, so the event need not name it.
+  return event.kind === 'rows-changed' || event.kind === 'phase-changed';
 }
 
 /**
@@ -33,7 +34,11 @@ export async function dropDeletedEdits(
 }
 
 async function isDeleted(session: GroupSession, messageId: MessageId): Promise<boolean> {
-  const pending = foldPending(session.snapshot().pending).rows;
+  const messages = session.snapshot().pending;
+  const pending = [
+    ...foldPending(messages).rows,
+    ...messages.map(({ id, payload }) => ({ id, kind: payload.kind })),
+  ];
   const final = (await session.openGroup?.queries.findMessages({ messages: [messageId] })) ?? [];
   return [...pending, ...final].some(({ id, kind }) => id === messageId && kind === 'erased');
 }

@@ -441,8 +441,8 @@ export class GroupOpener implements OpenerState {
     if (isOpen && error.code === 'UNREACHABLE') return;
     // The status shows these for as long as they last.
     if (error.code === 'STALE' || error.code === 'HEALING' || error.code === 'DIVERGED') return;
-    // Clock skew that is found while joining still matters once the group is open.
-    if (isOpen || error.code === 'CLOCK')
+    // Clock skew that is found while joining, and what has expired before this start, still matter once the group is open.
+    if (isOpen || error.code === 'CLOCK' || error.code === 'UNDELIVERED')
       this.#context.emit({
         kind: 'error-reported',
         payload: { ...error, message: warningText(error) },

@@ -6,6 +6,7 @@ import type { Entry } from '../../../shared/protocol/types.ts';
 import { type Applicant, RING_PAUSE_MS } from '../../../shared/status/applicants.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
+import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { PeerEvent } from '../../peer/peer-event.ts';
 import { groupTitleOf } from '../group-title.ts';
 import type { MailboxSetup } from '../mailbox/mailbox-setup.ts';
@@ -41,20 +42,18 @@ export interface SessionParts {
   readonly turnedAway: TurnedAwayList;
 }
 
+type EventNotifier = Pick<
+  Notifier,
+  'onAdmitted' | 'onAppointed' | 'onInviteRequest' | 'onMessageRemoved' | 'onReminder'
+>;
+
 export class PeerEventHandler implements GroupOpenerListener {
   readonly #context: SessionContext;
   readonly #parts: SessionParts;
-  readonly #notifier: Pick<
-    Notifier,
-    'onAdmitted' | 'onAppointed' | 'onInviteRequest' | 'onReminder'
-  >;
+  readonly #notifier: EventNotifier;
   readonly #pollThrottle = new StatusPollThrottle();
 
-  constructor(
-    context: SessionContext,
-    parts: SessionParts,
-    notifier: Pick<Notifier, 'onAdmitted' | 'onAppointed' | 'onInviteRequest' | 'onReminder'>,
-  ) {
+  constructor(context: SessionContext, parts: SessionParts, notifier: EventNotifier) {
     this.#context = context;
     this.#parts = parts;
     this.#notifier = notifier;
@@ -132,7 +131,7 @@ export class PeerEventHandler implements GroupOpenerListener {
       case 'erased':
         return this.#onErased(event);
       case 'expired':
-        return this.#context.conversation?.expire();
+        return this.#showErased(this.#context.conversation?.expire() ?? []);
       case 'restored':
         return this.#context.conversation?.reread();
       case 'durable':
@@ -190,10 +189,15 @@ export class PeerEventHandler implements GroupOpenerListener {
   }
 
   #onErased({ id, payload }: Extract<PeerEvent, { kind: 'erased' }>): void {
-    const { conversation, emit, phase } = this.#context;
-    const message = conversation?.erasePending(id, payload) ?? null;
-    if (phase.kind === 'open' && message !== null)
-      emit({ kind: 'message-pending', payload: [message] });
+    const message = this.#context.conversation?.erasePending(id, payload) ?? null;
+    this.#showErased(message === null ? [] : [message]);
+  }
+
+  #showErased(pending: readonly PendingMessage[]): void {
+    const { emit, phase, ref } = this.#context;
+    if (phase.kind !== 'open' || pending.length === 0) return;
+    emit({ kind: 'message-pending', payload: pending });
+    for (const { id } of pending) this.#notifier.onMessageRemoved(ref, id);
   }
 
   #onPending(event: Extract<PeerEvent, { kind: 'durable' | 'pending' }>): void {

@@ -154,7 +154,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
           ? MEMBERS_UNCONFIRMED.error
           : null,
       scheduleFlush: () => runner.schedule(),
-      expiryFor: (record) => expiries.expiryFor(record),
+      expiryFor: (record, now) => expiries.expiryFor(record, now),
       personOf: (device) => group.personOf(device),
       submit: (submission) => {
         applier.applySubmitted(submission);
@@ -284,6 +284,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     ...groupParts,
     files,
     isMailed: (record, holders) => mailbox.hasLeft(record, holders),
+    mailDeliveries: () => mailbox.deliveries(),
   });
   const debts = new Debts({ ...groupParts, handoffs });
   const voidErasures: VoidErasures = new VoidErasures({
@@ -291,7 +292,14 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     files,
     onRestored: () => guard(() => expiries.resume()),
   });
-  const expiries: Expiries = new Expiries({ ...groupParts, files, voidErasures });
+  const healing = new Healing(groupParts);
+  const expiries: Expiries = new Expiries({
+    ...groupParts,
+    files,
+    handoffs,
+    healing,
+    voidErasures,
+  });
   const services: ServiceParts = {
     ...groupParts,
     accessEnforcer,
@@ -306,7 +314,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     diagnostics: new Diagnostics(groupParts),
     featureAnnouncer: new FeatureAnnouncer(groupParts),
     forkAnnouncements: new ForkAnnouncements(groupParts),
-    healing: new Healing(groupParts),
+    healing,
     readReceipts: new ReadReceipts(groupParts),
     refusalHandler: new RefusalHandler(groupParts),
     holeFiller,

@@ -68,6 +68,7 @@ export class RecordApplier {
       deps.forkAnnouncements,
       deps.voidErasures,
       deps.expiries,
+      deps.infoIndex,
       deps.debts,
       deps.departureProof,
       deps.storageReceipts,
@@ -183,7 +184,7 @@ export class RecordApplier {
     await this.#deps.deviceDeletions.repair();
     await this.#deps.adminDeletions.repair();
     this.#deps.voidErasures.resume(commitIndex);
-    this.#deps.guard(() => this.#deps.expiries.resume());
+    this.#deps.guard(() => this.#deps.expiries.start());
     return first;
   }
 

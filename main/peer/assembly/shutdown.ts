@@ -208,6 +208,7 @@ export class Shutdown {
     const storeStopped = store.abandon();
     // Outstanding reads now resolve empty, and the replica must not act on that.
     runner.stop();
+    this.#deps.expiries.close();
     for (const part of [mailbox, group, writer]) void part.close();
     this.#closing ??= storeStopped;
     lifecycle.enter('closing');

@@ -80,6 +80,7 @@ export class DetachedMessages implements MessageListener {
     const logged = await this.#deps.store.findIds([...ids]);
     for (const message of stored) if (!this.has(message.id)) this.#insert(message);
     for (const id of [...logged, ...pending.map((message) => message.id)]) this.#trackArrival(id);
+    this.rewriteIfNeeded();
     return this.all();
   }
 
@@ -151,7 +152,7 @@ export class DetachedMessages implements MessageListener {
    */
   afterTurn(): void {
     const { runner } = this.#deps;
-    this.#rewriteIfNeeded();
+    this.rewriteIfNeeded();
     if (this.#attachable.size === 0 || !runner.isCaughtUp) return;
     const chains = new Set<MessageId>();
     for (const first of this.#attachable) {
@@ -170,7 +171,7 @@ export class DetachedMessages implements MessageListener {
   /** Removes messages that can never attach. Resolves once they are gone from the disk. */
   discard(ids: Iterable<MessageId>): Promise<void> {
     for (const id of ids) this.#remove(id);
-    this.#rewriteIfNeeded();
+    this.rewriteIfNeeded();
     return this.flush();
   }
 
@@ -237,10 +238,11 @@ export class DetachedMessages implements MessageListener {
       count -= 1;
       bytes -= body.length;
     }
-    this.#rewriteIfNeeded();
+    this.rewriteIfNeeded();
   }
 
-  #rewriteIfNeeded(): void {
+  /** Takes what was erased or removed out of the file. */
+  rewriteIfNeeded(): void {
     if (this.#needsRewrite) this.#file.rewrite();
     this.#needsRewrite = false;
   }

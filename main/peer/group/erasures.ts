@@ -34,7 +34,7 @@ export class Erasures {
   readonly #deps: ErasuresDeps;
   readonly #byTarget = new Map<MessageId, readonly Message[]>();
   #deletionCount = 0;
-  /** The pending messages that will expire. A leader whose clock is ahead orders their tombstones, which must not replace them here. */
+  /** The messages that will expire, and are pending or have just come by mail. A leader whose clock is ahead orders their tombstones, which must not replace them here. */
   readonly #expiring = new Map<MessageId, Message>();
   #hasSeenExpiry = false;
 
@@ -60,13 +60,16 @@ export class Erasures {
   applyStored(messages: readonly Message[]): void {
     for (const message of messages) {
       if (recordTypeOf(message.body) === DELETION) this.#eraseInMemory(message);
-      else if (expiryOf(message.body) !== null) this.#trackExpiring(message);
+      else if (expiryOf(message.body) !== null) {
+        this.#hasSeenExpiry = true;
+        if (!('kind' in message)) this.trackWhole(message);
+      }
     }
   }
 
-  #trackExpiring(message: Message): void {
-    this.#hasSeenExpiry = true;
-    if (!isErased(message.body) && !('kind' in message)) this.#expiring.set(message.id, message);
+  /** Keeps a message that will expire and is not in the log yet, in case its entry comes as a premature tombstone. */
+  trackWhole(message: Message): void {
+    if (dueTimeOf(message.body) !== Infinity) this.#expiring.set(message.id, message);
   }
 
   /** Erases the messages in the replica's memory and the `detached` ones that are due. Resolves with the next expiry among them. */
@@ -82,6 +85,8 @@ export class Erasures {
     }
     const due = held.filter(({ body }) => dueTimeOf(body) <= now);
     for await (const { id } of inTimeSlices(due)) this.#eraseHeld(id);
+    for (const [id, { body }] of this.#expiring)
+      if (dueTimeOf(body) <= now) this.#expiring.delete(id);
     const later = held.map(({ body }) => dueTimeOf(body)).filter((time) => time > now);
     return later.reduce((a, b) => Math.min(a, b), Infinity);
   }
@@ -102,17 +107,21 @@ export class Erasures {
   }
 
   /** The message's tombstone if it is deleted or expired, and otherwise the same object. A premature tombstone gets its content back if that is here. */
-  readonly erased = <M extends Message>(message: M): M => {
-    if (expiryOf(message.body) === null || ('kind' in message && message.kind !== 'message'))
+  readonly erased = <M extends Message>(message: M): M => this.#erasedAt(message, wallNow());
+
+  #erasedAt<M extends Message>(message: M, now: number): M {
+    const expiry = expiryOf(message.body);
+    const isUntouched = expiry === null || (expiry > now && !isErased(message.body));
+    if (isUntouched || ('kind' in message && message.kind !== 'message'))
       return this.#deleted(message);
-    const now = wallNow();
     const whole = isPremature(message.body, now) ? this.#expiring.get(message.id) : undefined;
     const isSame = whole !== undefined && bytesEqual(expiredForm(sha256, whole.body), message.body);
     const held = this.#deleted(isSame ? { ...message, body: whole.body } : message);
     return dueTimeOf(held.body) <= now ? { ...held, body: expiredForm(sha256, held.body) } : held;
-  };
+  }
 
   readonly #deleted = <M extends Message>(message: M): M => {
+    if (!this.#hasDeletions) return message;
     const { hasValidSignature, roster } = this.#deps.group;
     const retained = this.#byTarget.get(message.id);
     const byAdmin = roster.adminDeletions.get(message.id);
@@ -128,16 +137,18 @@ export class Erasures {
 
   /** Like {@link erased}; the same array if nothing in it is deleted. */
   allErased<M extends Message>(messages: readonly M[]): readonly M[] {
-    const isUnchanged = this.#isIdle || messages.every((one) => this.erased(one) === one);
+    if (this.#isIdle) return messages;
+    const now = wallNow();
+    const isUnchanged = messages.every((one) => this.#erasedAt(one, now) === one);
     return isUnchanged ? messages : messages.map(this.erased);
   }
 
   get #isIdle(): boolean {
-    return (
-      !this.#hasSeenExpiry &&
-      this.#byTarget.size === 0 &&
-      this.#deps.group.roster.adminDeletions.size === 0
-    );
+    return !this.#hasSeenExpiry && !this.#hasDeletions;
+  }
+
+  get #hasDeletions(): boolean {
+    return this.#byTarget.size > 0 || this.#deps.group.roster.adminDeletions.size > 0;
   }
 
   /** Applies the authors' deletions that a turn writes, and returns its output without deleted content. */
@@ -147,14 +158,15 @@ export class Erasures {
     if (this.#isIdle) return ready;
     // Followers at the same position share a frame, which is encoded once.
     const frames = new Map<ProtocolFrame, ProtocolFrame>();
-    for (const { frame } of sends)
+    const now = wallNow();
+    for (const { frame } of this.#hasDeletions ? sends : [])
       if (!frames.has(frame)) frames.set(frame, this.#erasedFrame(frame));
     const erased = {
       ...ready,
       write: write && { ...write, ops: write.ops.map((op) => this.#erasedOp(op)) },
       sends: sends.map(({ frame, to }) => ({ to, frame: frames.get(frame) ?? frame })),
       committed: this.allErased(committed),
-      events: events.map((event) => this.#erasedEvent(event)),
+      events: events.map((event) => this.#erasedEvent(event, now)),
     };
     for (const { id } of this.#expiring.size === 0 ? [] : committed) this.#expiring.delete(id);
     return erased;
@@ -227,8 +239,10 @@ export class Erasures {
     return frame;
   }
 
-  #erasedEvent(event: CoreEvent): CoreEvent {
-    return 'message' in event ? { ...event, message: this.erased(event.message) } : event;
+  #erasedEvent(event: CoreEvent, now: number): CoreEvent {
+    if (!('message' in event)) return event;
+    const message = this.#erasedAt(event.message, now);
+    return message === event.message ? event : { ...event, message };
   }
 }
 

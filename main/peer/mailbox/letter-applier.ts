@@ -35,6 +35,7 @@ export interface LetterApplierDeps extends Pick<
   | 'accessEnforcer'
   | 'detachedMessages'
   | 'directories'
+  | 'erasures'
   | 'recovery'
   | 'logEvidence'
   | 'forkAnnouncements'
@@ -98,6 +99,8 @@ export class LetterApplier {
     const letters = acceptedLetters.map(({ letter }) => letter);
     const ownHashes = await mailedLog.ownHashesFor(letters);
     const newIds = await this.#unknownAmong(letters.flatMap(recordsIn));
+    for (const record of letters.flatMap(recordsIn))
+      if (newIds.has(record.id)) this.#deps.erasures.trackWhole(record);
     for (const mail of received) this.#trackFork(mail);
     for (const letter of letters) this.#applyLetter(letter);
     mailedLog.adopt();

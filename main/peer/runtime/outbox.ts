@@ -44,14 +44,17 @@ export interface OutboxOwner {
   /** Must schedule a call of {@link Outbox.flush}. */
   readonly scheduleFlush: () => void;
   /** The expiry of a record that comes without one. If it has to be read first, the record and all behind it wait. */
-  readonly expiryFor?: (record: RecordRequest) => number | null | Promise<number | null>;
+  readonly expiryFor?: (
+    record: RecordRequest,
+    now: number,
+  ) => number | null | Promise<number | null>;
   readonly personOf: (device: PeerKey) => PersonKey;
   readonly submit: (submission: SignedSubmission) => void;
   readonly onDurable: (message: DecodedMessage) => void;
 }
 
 interface QueuedRecord {
-  record: RecordRequest;
+  readonly record: RecordRequest;
   readonly completion: SendCompletion;
 }
 
@@ -129,18 +132,21 @@ export class Outbox {
     if (refusal !== null) return this.#reject(completion, refusal);
     const now = wallNow();
     const sentAt = unsigned.sentAt ?? (hasTrait(type, 'wall-time') ? now : this.#clock.next(now));
-    const queued = { record: { sentAt, type, content, expiresAt, salt, formerId }, completion };
-    this.#queue.push(queued);
-    if (expiresAt === undefined) this.#findExpiry(queued);
+    const record = { sentAt, type, content, expiresAt, salt, formerId };
+    this.#queue.push({ record, completion });
+    if (expiresAt === undefined) this.#findExpiry(record, now);
     this.#owner.scheduleFlush();
   }
 
-  #findExpiry(queued: QueuedRecord): void {
-    const expiresAt = this.#owner.expiryFor?.(queued.record) ?? null;
-    if (!(expiresAt instanceof Promise)) queued.record = { ...queued.record, expiresAt };
+  #findExpiry(
+    record: RecordRequest & { expiresAt: RecordRequest['expiresAt'] },
+    now: number,
+  ): void {
+    const expiresAt = this.#owner.expiryFor?.(record, now) ?? null;
+    if (!(expiresAt instanceof Promise)) record.expiresAt = expiresAt;
     else
       void expiresAt.then((found) => {
-        queued.record = { ...queued.record, expiresAt: found };
+        record.expiresAt = found;
         this.#owner.scheduleFlush();
       });
   }

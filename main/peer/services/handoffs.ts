@@ -7,6 +7,7 @@ import {
   type Seq,
 } from '../../../shared/model.ts';
 import { hasFile } from '../../../shared/record/record.ts';
+import type { MailDelivery } from '../../../shared/status/mailbox.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { GroupParts } from '../group/parts.ts';
 
@@ -20,6 +21,7 @@ interface HandoffsDeps extends Pick<GroupParts, 'group' | 'history' | 'status'> 
   readonly files: Pick<FileSharing, 'loaded' | 'stateOf'>;
   /** See `MailMachine.hasLeft`. */
   readonly isMailed: (record: SentRecord, holders: readonly PeerKey[]) => boolean;
+  readonly mailDeliveries: () => readonly MailDelivery[];
 }
 
 export class Handoffs {
@@ -60,6 +62,15 @@ export class Handoffs {
     return (
       holders.some((key) => this.isStoredBy(key, record)) || this.#deps.isMailed(record, holders)
     );
+  }
+
+  /** Whether the group has other people, and no other device has confirmed this pending message. A relay's copy does not count. */
+  isOnlyHere(id: MessageId): boolean {
+    const delivery = this.#deps.mailDeliveries().find(({ message }) => message === id);
+    const isConfirmed =
+      (delivery?.deliveredTo.length ?? 0) > 0 ||
+      this.holders(false).some((key) => this.isStoredBy(key, { id, seq: null }));
+    return !isConfirmed && this.holders(true).length > 0;
   }
 
   /** Whether a relay or another person has the message, with its file. */

@@ -51,7 +51,13 @@ export class Healing implements MessageListener, StatusExtension {
     const { damage } = this.#deps.recovery.current;
     if (damage === undefined || erasureTargetsOf(body).length === 0) return;
     const isNew = damage.isOpen && (entry?.seq ?? Infinity) > (damage.commit ?? 0);
-    if (isNew || !isReplay) this.#deps.guard(() => this.#removeSetAside());
+    if (isNew || !isReplay) this.onErased();
+  }
+
+  /** Call when a record is deleted or has expired. */
+  onErased(): void {
+    if (this.#deps.recovery.current.damage !== undefined)
+      this.#deps.guard(() => this.#removeSetAside());
   }
 
   /** Until the members have answered, a catch-up gets this log only up to its next hole. Another member may have the entry. */

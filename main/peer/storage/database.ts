@@ -88,6 +88,8 @@ export class LogDatabase {
   /** Null until the group is known. */
   #eraser: Eraser | null = null;
   #hasErasedDataInWal = false;
+  /** See `StoredState.expiredFrom`. */
+  #expiredFrom: number | null = null;
 
   private constructor(file: LogFile, folder: string) {
     const { db } = file;
@@ -169,6 +171,8 @@ export class LogDatabase {
 
   /** Erases what has expired while the folder was closed, before anything is read. */
   #eraseExpired(now: number): PeerError | null {
+    const first = this.#eraser?.nextExpiry ?? Infinity;
+    if (first <= now) this.#expiredFrom = first;
     let failure: PeerError | null = null;
     while (failure === null && (this.#eraser?.nextExpiry ?? Infinity) <= now)
       failure = this.transaction(() => this.#expire(now));
@@ -202,7 +206,8 @@ export class LogDatabase {
   /** Loads the stored state, including the tail of the log. */
   load(limits: TailLimits): Result<PackedStoredState, PeerError> {
     try {
-      return ok(loadStored(this.#db, limits));
+      const expiredFrom = this.#expiredFrom;
+      return ok({ ...loadStored(this.#db, limits), ...(expiredFrom !== null && { expiredFrom }) });
     } catch (error) {
       return err(readingError(error, this.#folder));
     }

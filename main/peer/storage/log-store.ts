@@ -78,6 +78,8 @@ export interface StoredState {
   readonly recovery: Recovery;
   /** The latest receipts, oldest first; absent if there are none. */
   readonly taps?: readonly TapReceipt[];
+  /** The earliest expiry among the records that this opening has erased; absent if none was due. */
+  readonly expiredFrom?: number;
 }
 
 /** How much of the log's tail is loaded at opening. */

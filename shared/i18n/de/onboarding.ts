@@ -189,6 +189,7 @@ export const onboarding = {
       `Andere erreichen diesen Computer noch nicht, weil er die Adresse ${address} nicht hat. Lockstep wartet darauf.`,
     fileDamaged:
       'Die Datei ist auf diesem Computer beschädigt. Sie wird neu von jemandem geholt, der sie hat.',
+    undelivered: 'Eine Nachricht von dir ist verschwunden und hat vielleicht niemanden erreicht.',
     notBackYet:
       'Seit der Computer geschlafen hat, besteht keine Verbindung. Lockstep versucht es weiter.',
     clock:

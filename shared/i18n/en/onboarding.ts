@@ -178,6 +178,7 @@ export const onboarding = {
       `Others don’t reach this computer yet, because it doesn’t have the address ${address}. Still waiting for it.`,
     fileDamaged:
       'The file is damaged on this computer. It is fetched again from somebody who has it.',
+    undelivered: 'A message of yours has disappeared, and it may not have reached anybody.',
     notBackYet: 'Not connected since the computer slept. Lockstep keeps trying.',
     clock:
       'The clock of this computer is far from those of the others. Set its date and time, or you see wrong times and invitations end too early.',

@@ -45,6 +45,7 @@ export class TestApp {
   readonly ringing = new Map<string, HostNotification>();
   store!: SettingsStore;
   manager!: GroupManager;
+  peers!: SuspendablePeers;
   session!: WindowController;
   user!: UserServices;
   devices!: LazyDeviceService;
@@ -99,7 +100,7 @@ export class TestApp {
   async start(): Promise<void> {
     const peers: Peer[] = [];
     let isDead = false;
-    const { openPeerHandle } = new SuspendablePeers(async (options, onEvent) => {
+    this.peers = new SuspendablePeers(async (options, onEvent) => {
       if (isDead) return err({ code: 'DISK', message: 'killed', fatal: true });
       const all = { inviteStore: NO_INVITES, openStore: openLocalStore, ...options, ...this.given };
       const opened = await openPeer(all, (event) => (isDead ? undefined : onEvent(event)));
@@ -118,7 +119,7 @@ export class TestApp {
       hide: (tag) => this.ringing.delete(tag),
     });
     const { drafts, manager, user } = assembleGroups({
-      openPeerHandle,
+      openPeerHandle: this.peers.openPeerHandle,
       settingsStore,
       logger: SILENT,
       site: () => null,
