@@ -53,6 +53,7 @@ export interface NotifiableMessage {
   readonly text: string;
   /** See {@link isImportant}. */
   readonly isMention: boolean;
+  readonly expiresAt?: number;
 }
 
 export interface UnreadMessages<Message = NotifiableMessage> {

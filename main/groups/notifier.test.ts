@@ -269,3 +269,19 @@ test('a missed mention stands beside the summary, which shrinks as its groups ar
   drop(choir, lab);
   expect([story.length, showing()]).toEqual([2, []]);
 });
+
+test('a host that may be suspended shows no text that will expire', () => {
+  notifier = new Notifier({
+    settings: () => settings as Settings,
+    isFocused: () => false,
+    isSelected: () => false,
+    show: ({ body, tag }) => screen.set(tag, body),
+    hide: (tag) => screen.delete(tag),
+    mayBeSuspended: true,
+  });
+  hear({ expiresAt: Date.now() + 60_000, isMention: true });
+  expect(showing()).toEqual([expect.stringMatching(/^Ben: .*new message/i)]);
+  hear();
+  vi.runAllTimers();
+  expect(showing()).toContainEqual(expect.stringContaining('who drives?'));
+});

@@ -69,6 +69,8 @@ export interface NotifierDeps {
   readonly hide: (tag: string) => void;
   /** Withdraws a group's notifications that pushes have shown, except these. */
   readonly hidePushed?: (ref: GroupRef, except: readonly string[]) => void;
+  /** The host may be stopped while its notifications stay, so they get no text that will expire. */
+  readonly mayBeSuspended?: boolean;
 }
 
 /**
@@ -314,7 +316,13 @@ export class Notifier {
   #wanted({ update, withheld }: GroupState): readonly MessageNotification[] {
     const { group, notificationLevel, unlisted } = update;
     const { notificationPreviews: previews, notifications } = this.#deps.settings();
-    const messages = update.messages.filter(({ id }) => !withheld.has(id));
+    const messages = update.messages
+      .filter(({ id }) => !withheld.has(id))
+      .map((message) =>
+        this.#deps.mayBeSuspended === true && message.expiresAt !== undefined
+          ? { ...message, text: t.notifications.some(1) }
+          : message,
+      );
     const level = notificationLevel ?? notifications;
     return notificationsFor(group, { messages, unlisted }, { level, previews });
   }

@@ -26,6 +26,7 @@ export interface UnreadMessage {
   readonly author: PersonKey;
   readonly program?: string;
   readonly writtenAt: number;
+  readonly expiresAt?: number;
   readonly text: string;
   readonly mentions: readonly Mention[];
   readonly topic: TopicId | undefined;
@@ -146,6 +147,7 @@ export class UnreadList {
         author,
         ...(row.program !== undefined && { program: row.program }),
         writtenAt,
+        ...(row.expiresAt !== undefined && { expiresAt: row.expiresAt }),
         text,
         mentions,
         topic,

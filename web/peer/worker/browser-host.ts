@@ -375,6 +375,7 @@ export class BrowserHost {
       show: (notification) => this.#post({ kind: 'notify', ...notification }),
       hide: (tag) => this.#post({ kind: 'withdraw', tag }),
       hidePushed: (group, except) => this.#post({ kind: 'group-read', group, except }),
+      mayBeSuspended: true,
     });
     const groups = assembleGroups({
       openPeerHandle: peers.openPeerHandle,
