@@ -9,7 +9,7 @@ import type { PeerError } from '../../shared/model.ts';
 import { backupFilesOf } from '../groups/settings/data-root.ts';
 import { expireDetached } from '../peer/data-folder/detached-file.ts';
 import { describeStale } from '../peer/data-folder/stale-folder.ts';
-import { expiredAmong } from '../peer/files/expiry-markers.ts';
+import { expiredAmong } from '../peer/files/marker-files.ts';
 import { DATABASE_FILE } from '../peer/storage/file-names.ts';
 import type { DatabasePin } from '../peer/storage/sqlite-log-store.ts';
 import { GROUPS_FOLDER, pinRunningDatabase } from '../platform/control-socket.ts';

@@ -10,7 +10,7 @@ import { files, type TemporaryCopies } from '#platform/files';
 import { fileDigest, FILE_CHUNK_BYTES, fileChunkCount } from '../../../shared/files/chunks.ts';
 import { concatBytes, hexOf } from '../../util/bytes.ts';
 import { Timeouts, wallNow } from '../../util/clock.ts';
-import { expiredAmong } from './expiry-markers.ts';
+import { expiredAmong } from './marker-files.ts';
 import { fileErrorCode } from '../../util/file-error.ts';
 import { sha256 } from '../keys/identity.ts';
 import { FileImport } from './import.ts';

@@ -30,13 +30,12 @@ import { DownloadPreferences } from './download-preferences.ts';
 import { DownloadQueue } from './download-queue.ts';
 import { evictionCandidates, precedingPeers, RECENT_USE_MS } from './eviction.ts';
 import { FileExchange } from './exchange.ts';
-import { ExpiryMarkers } from './expiry-markers.ts';
 import { ExportHold, type FetchProgress } from './export-hold.ts';
 import { FileIndex, type IndexedRecord, RECENT_FILE_MS } from './file-index.ts';
 import { HolderRegistry } from './holders.ts';
 import type { FileImport } from './import.ts';
 import type { FileServerPort, LocalFiles } from './file-server-port.ts';
-import { MarkerFiles } from './marker-files.ts';
+import { ExpiryMarkers, MarkerFiles } from './marker-files.ts';
 
 /** The `.noindex` suffix makes the system's search indexer skip the folder. */
 export const BLOB_FOLDER = 'files.noindex';

@@ -1,22 +1,22 @@
 /**
- * `npx node bench/expiry.ts`: what disappearing messages cost, for peers in this process. It measures processor time, so a busy
+ * `npx node bench/scale/expiry.ts`: what disappearing messages cost, for peers in this process. It measures processor time, so a busy
  * machine distorts it little. Options: --messages N, --runs N, --only NAME.
  *
  *     throughput   messages per second of processor time among three peers, without and with a timer, in turns
  *     at-once      the longest task of the event loop while all messages expire at once
  */
-import './set-up.ts';
+import '../set-up.ts';
 import { join } from 'node:path';
 import { monitorEventLoopDelay } from 'node:perf_hooks';
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Peer } from '../main/peer/assembly/peer.ts';
-import { isErased } from '../shared/record/record.ts';
-import { must } from '../shared/util/assert.ts';
-import { DAY_MS } from '../shared/util/durations.ts';
-import { inviteLinkOf, startPeer } from './local-peer.ts';
-import { textOf } from './measure.ts';
-import { readBenchOptions } from './options.ts';
-import { scratchFolder } from './scratch.ts';
+import type { Peer } from '../../main/peer/assembly/peer.ts';
+import { isErased } from '../../shared/record/record.ts';
+import { must } from '../../shared/util/assert.ts';
+import { DAY_MS } from '../../shared/util/durations.ts';
+import { inviteLinkOf, startPeer } from '../local-peer.ts';
+import { textOf } from '../measure.ts';
+import { readBenchOptions } from '../options.ts';
+import { scratchFolder } from '../scratch.ts';
 
 const IN_FLIGHT = 2_000;
 const WARM_UP_RUNS = 3;
