@@ -65,11 +65,11 @@ export class CommandQueue {
   /** Resolves with the result of a command's reads, but not before the earlier commands of its batch have got theirs. */
   inOrder<Value>(preparing: Promise<Value>): Promise<Value> {
     const prepared = Promise.all([preparing, this.#lastPrepared]).then(([value]) => value);
-    this.#lastPrepared = prepared;
+    this.#lastPrepared = prepared.catch(() => undefined);
     return prepared;
   }
 
-  /** Like {@link enqueue}, for a command that writes no record. It waits only until a file is copied, and so may overtake from there on. */
+  /** Like {@link enqueue}, for a command that writes no record. It runs in order, but starts at once while a file is being copied. */
   enqueueQuery(step: Step): void {
     let running: ReturnType<Step> = null;
     const start = (): ReturnType<Step> => {

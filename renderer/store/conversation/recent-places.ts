@@ -4,12 +4,12 @@
  * disappear is not kept, since that may be due before any event says so. Pure.
  */
 import type { GroupRef, RendererEvent } from '../../../shared/ipc/contract.ts';
-import { passesFilter } from '../../../shared/view/row.ts';
+import { passesFilter, type Row } from '../../../shared/view/row.ts';
 import type { ChatState } from '../chat-state.ts';
 import type { Place } from '../composer/place.ts';
-import { type ConversationState, PAGE_SIZE, rowFilterOf } from './conversation.ts';
+import { type ConversationState, finalRowAt, PAGE_SIZE, rowFilterOf } from './conversation.ts';
 
-/** Five, and the place on screen, whose entry stays when the user goes back to it. */
+/** Five earlier places, and the current one. */
 const RECENT_PLACES_MAX = 6;
 
 /** The fields that all places of a group share. */
@@ -51,10 +51,12 @@ function isAt({ conversation, group }: RecentPlace, place: Place): boolean {
 }
 
 /** The fields that show a recent place again; null if it has to be loaded. */
-export function recallPlace({ app, recentPlaces }: ChatState, place: Place) {
+export function recallPlace(state: ChatState, place: Place) {
+  const { app, recentPlaces } = state;
   const recent = recentPlaces.find((one) => isAt(one, place));
   if (recent === undefined || recent.hasUnread) return null;
-  const { conversation, files, group, referencedRows } = recent;
+  const { conversation, group, referencedRows } = recent;
+  const files = group === app.selected ? new Map([...recent.files, ...state.files]) : recent.files;
   const lastLeft =
     group === app.selected ? undefined : recentPlaces.find((one) => one.group === group);
   const recalled: ConversationState = { ...conversation, isRecalled: true };
@@ -66,6 +68,12 @@ export function reconciled(shown: ConversationState, loaded: ConversationState):
   const printOf = (one: ConversationState): string =>
     JSON.stringify([rowFilterOf(one), one.seq, one.rowCount]);
   if (shown.isRecalled !== true || printOf(shown) !== printOf(loaded)) return loaded;
+  // An erasure that is not final changes a row, but no seq.
+  const differs = (row: Row | undefined): boolean => {
+    const kept = row && finalRowAt(shown, row.rowIndex);
+    return kept !== undefined && (kept.id !== row?.id || kept.kind !== row.kind);
+  };
+  if ([...loaded.pages.values()].some((rows) => rows.some(differs))) return loaded;
   const { latestTimeByPage, listId, pages, unconfirmedPages, viewport } = shown;
   return { ...loaded, latestTimeByPage, listId, pages, unconfirmedPages, viewport };
 }
@@ -82,7 +90,7 @@ export function recentPlacesAfter(
   return recentPlaces.every((recent, at) => recent === after[at]) ? recentPlaces : after;
 }
 
-/** Of the selected group's changes to messages, a place outlasts only new messages in other places. */
+/** Keeps the place only if the event adds messages to other places, or changes no message. */
 function placeAfter(recent: RecentPlace, event: RendererEvent): RecentPlace | null {
   const { conversation, referencedRows } = recent;
   const isElsewhere = (row: Parameters<typeof passesFilter>[1]): boolean =>
@@ -101,7 +109,7 @@ function placeAfter(recent: RecentPlace, event: RendererEvent): RecentPlace | nu
   if (event.kind === 'phase-changed' || event.kind === 'group-changed') return null;
   if (event.kind !== 'rows-changed') return recent;
   const { elsewhere = [], rowGeneration, rows, seq } = event.payload;
-  // The first change of a generation repeats the newest rows.
+  // A switch of topic sends the newest rows again, unchanged.
   if (seq === conversation.seq && rowGeneration > conversation.rowGeneration)
     return { ...recent, conversation: { ...conversation, rowGeneration } };
   const changed = [...rows, ...elsewhere];

@@ -52,17 +52,24 @@ export function hasUnreadAnswers({ app }: ChatState, root: MessageId): boolean {
 /** The open thread after a change of the final rows. */
 export function threadAfter(
   { thread, threadRoot }: ChatState,
-  { inThread, seq }: RowsUpdate,
+  { inThread, rowGeneration, seq }: RowsUpdate,
 ): ChatState['thread'] {
   if (inThread?.thread !== threadRoot) return thread;
   const { isRenumbered, isShifted, rowCount, rows } = inThread;
   if (thread !== null && !isRenumbered && !isShifted)
-    return thread.isRecalled ? thread : withRows({ ...thread, rowCount, seq }, rows);
-  const empty = { ...EMPTY_CONVERSATION, thread: threadRoot, rowCount, seq, viewport: rowCount };
+    return thread.isRecalled ? thread : withRows({ ...thread, rowCount, rowGeneration, seq }, rows);
+  const empty = {
+    ...EMPTY_CONVERSATION,
+    thread: threadRoot,
+    rowCount,
+    rowGeneration,
+    seq,
+    viewport: rowCount,
+  };
   return reconciled(thread ?? empty, withRows(empty, rows));
 }
 
-/** Makes the thread of `after` follow its root, and show the conversation's pending messages that belong to it. */
+/** Swaps the thread's state when `threadRoot` has changed, and copies its pending answers into it. */
 export function withThreadFollowing(before: ChatState, after: ChatState): ChatState {
   const { app, conversation, threadRoot } = after;
   let next = after;
@@ -72,7 +79,7 @@ export function withThreadFollowing(before: ChatState, after: ChatState): ChatSt
         ? null
         : { group: app.selected, thread: threadRoot };
     const thread = (place && recallPlace(after, place)?.conversation) ?? null;
-    // A snapshot or a new phase may have changed the thread that it closes.
+    // A thread that a snapshot or a new phase has closed is not kept: its rows may be stale.
     const isCurrent = after.phase === before.phase || after.destination !== null;
     const left = isCurrent && before.thread?.isRecalled !== true ? before.thread : null;
     next = { ...after, thread, recentPlaces: recentPlacesWith(after.recentPlaces, before, left) };
