@@ -97,8 +97,8 @@ export function createSystemHandlers(
       inspectors.openLab();
       return null;
     },
-    saveSettings: ({ tap: _tap, ...settings }) => {
-      settingsStore.saveSettings(settings);
+    saveSettings: ({ chosen, tap: _tap, ...settings }) => {
+      settingsStore.saveSettings(settings, chosen);
       return null;
     },
     installUpdate: () => {

@@ -154,9 +154,15 @@ function createActions(requests: IpcRequests, store: StateStore, reading: ReadRe
       return requests.markUnread(args);
     },
     chooseSettings: (settings) => {
-      if (settings === store.getState().app.settings) return;
+      const before = store.getState().app.settings;
+      if (settings === before) return;
+      const chosen = (Object.keys(settings) as (keyof typeof settings)[]).filter(
+        (name) => settings[name] !== before[name],
+      );
       store.apply({ kind: 'settings-chosen', settings });
-      void requests.saveSettings(settings).then(() => store.apply({ kind: 'settings-saved' }));
+      void requests
+        .saveSettings({ ...settings, chosen })
+        .then(() => store.apply({ kind: 'settings-saved' }));
     },
     dismissListNotice: () => store.setFields({ listNotice: null }),
     setGroupListSearch: (change) =>

@@ -1001,7 +1001,15 @@ export const SYSTEM_REQUESTS = {
   ),
   /** Shows the file that was saved last, in its folder. */
   showExportInFolder: appRequest('transient', {}, noResult),
-  saveSettings: appRequest('journalled', settings.entries, noResult),
+  saveSettings: appRequest(
+    'journalled',
+    {
+      ...settings.entries,
+      /** The fields that the user has changed; by default all. */
+      chosen: v.optional(v.array(shortString)),
+    },
+    noResult,
+  ),
   /** Installs the available update, or opens its release page. */
   installUpdate: appRequest('transient', {}, noResult),
   /** The disk usage of all groups' files. */

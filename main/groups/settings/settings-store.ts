@@ -276,8 +276,8 @@ export class SettingsStore {
   }
 
   /** Writes synchronously: a page closes without a last write. */
-  saveSettings(settings: Settings): void {
-    this.store.batch(() => this.#tables.setSettings(settings));
+  saveSettings(settings: Settings, chosen?: readonly string[]): void {
+    this.store.batch(() => this.#tables.setSettings(settings, chosen));
     this.#copy.markOutdated();
     this.#announceSettings();
   }

@@ -133,7 +133,7 @@ export class SettingsTables {
     this.drafts = table('drafts', v.string(), undefined, true);
     this.draftTargets = table<DraftTarget>('draftTargets', draftTarget, undefined, true);
     this.early = table<SettingsContent['early'][string]>('early', earlySchema, undefined, true);
-    // The lost row may have been an old one with the synced settings, so this one has them too. `moveOldChoices` takes them out.
+    // The fallback has the synced settings too, in case the lost row predates their migration. `moveOldChoices` takes them out.
     this.#settings = table<LocalSettings>('settings', localSettingsSchema, () => [
       [ONLY, { ...(copy?.settings ?? DEFAULT_SETTINGS), ...STRICTEST_PRIVACY }],
     ]);
@@ -166,12 +166,13 @@ export class SettingsTables {
     );
   }
 
-  /** Call it within a scope of the store. */
-  setSettings(settings: Settings): void {
+  /** Call it within a scope of the store. Of the synced settings only the `chosen` count: the caller may not know another device's change yet. */
+  setSettings(settings: Settings, chosen: readonly string[] = SYNCED_SETTINGS): void {
     const before = this.settings();
     this.#settings.set(ONLY, pick(settings, localSettingsSchema));
     for (const name of SYNCED_SETTINGS)
-      if (settings[name] !== before[name]) this.synced.set(PERSON, name, ONLY, settings[name]);
+      if (chosen.includes(name) && settings[name] !== before[name])
+        this.synced.set(PERSON, name, ONLY, settings[name]);
   }
 
   group(ref: GroupRef): GroupSettings | null {

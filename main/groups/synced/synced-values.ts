@@ -17,7 +17,7 @@ import { type KindName, kindNamed, ONLY, type ValueOf } from './kinds.ts';
 /** The scope of the values that are about no single group. */
 export const PERSON = 'person';
 
-/** The time for {@link SyncedValues.replace} of a value that must overrule no later choice on another device. */
+/** As the time for {@link SyncedValues.replace}, it stamps a value 1 ms after the one that it replaces, so that any later choice wins. */
 export const JUST_AFTER = 0;
 
 /** A value that is dated further ahead is ignored: a thief could otherwise make one that no later change outdates. */

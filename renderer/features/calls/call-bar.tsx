@@ -120,7 +120,7 @@ function FirstCallDialog() {
       title={title}
       label={agree}
       onConfirm={() => {
-        void saveSettings({ ...settings, knowsCalls: true });
+        void saveSettings({ ...settings, knowsCalls: true, chosen: ['knowsCalls'] });
         void startCall(asked);
       }}
       onClose={() => useFirstCall.setState({ asked: null })}

@@ -46,8 +46,8 @@ export function createSystemHandlers(options: SystemHandlerOptions): SystemHandl
       const file = manager.get(group)?.openGroup?.files.completeFile(message) ?? null;
       return file !== null && isAnimated(file);
     },
-    saveSettings: ({ tap: _tap, ...settings }) => {
-      settingsStore.saveSettings(settings);
+    saveSettings: ({ chosen, tap: _tap, ...settings }) => {
+      settingsStore.saveSettings(settings, chosen);
       return null;
     },
     createBackupWords: async () => (await loadBackups()).createRecoveryWords(),

@@ -22,7 +22,7 @@ import type { SettingsTables } from '../settings-tables.ts';
 import * as v from 'valibot';
 
 /**
- * Call it within a scope of the store. It bears being repeated. A choice that differs from the table's value was made after it, at an unknown
+ * Call it within a scope of the store. It is idempotent. A choice that differs from the table's value was made after it, at an unknown
  * time. So it is stamped {@link JUST_AFTER} that value, and loses against any later choice on another device.
  */
 export function moveOldChoices(
@@ -69,7 +69,7 @@ export function addChoicesOf(
       synced.replace(
         rowOf(origin, 'mutedTopic', id, { value: muted.includes(id), at: JUST_AFTER }),
       );
-  // 72161344e has kept the places that newer devices sent, without showing them. So a known place is the later choice.
+  // 72161344e stored `listPlace` rows without applying them, so an existing row is the newer choice.
   if (synced.get(origin, 'listPlace') !== undefined) return;
   // A message from before `activeAt` must not bring the group back on a device that reads it later.
   if (isArchived === true)
