@@ -274,11 +274,18 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   });
   const memberConfirmation = new MemberConfirmation(groupParts);
   const lostDeletions = new LostDeletions({ ...groupParts, files });
+  const voidErasures: VoidErasures = new VoidErasures({
+    ...groupParts,
+    files,
+    onRestored: () => guard(() => expiries.resume()),
+    onLetterDue: () => mailbox.onLetterDue(),
+  });
   const holeFiller = new HoleFiller({
     ...groupParts,
     logEvidence,
     lostDeletions,
     memberConfirmation,
+    voidErasures,
   });
   const handoffs: Handoffs = new Handoffs({
     ...groupParts,
@@ -287,11 +294,6 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     mailDeliveries: () => mailbox.deliveries(),
   });
   const debts = new Debts({ ...groupParts, handoffs });
-  const voidErasures: VoidErasures = new VoidErasures({
-    ...groupParts,
-    files,
-    onRestored: () => guard(() => expiries.resume()),
-  });
   const healing = new Healing(groupParts);
   const expiries: Expiries = new Expiries({
     ...groupParts,

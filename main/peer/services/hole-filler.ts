@@ -19,7 +19,12 @@ import { ByteWriter } from '../../../shared/protocol/wire/byte-writer.ts';
 import { erase } from '../../../shared/record/erasure.ts';
 import { deletedIdIn, isErased } from '../../../shared/record/record.ts';
 import { fillingsIn, holesRaisedTo, isHole, wholeAmong } from '../../../shared/holes/holes.ts';
-import { RANGES_MAX, rangesWithout, type SeqRange } from '../../../shared/util/seq-ranges.ts';
+import {
+  RANGES_MAX,
+  rangesCovering,
+  rangesWithout,
+  type SeqRange,
+} from '../../../shared/util/seq-ranges.ts';
 import type { GroupParts } from '../group/parts.ts';
 import { sha256 } from '../keys/identity.ts';
 import { SUBPROTOCOL } from '../network/connection/subprotocol.ts';
@@ -27,6 +32,7 @@ import { chainHash } from '../record/verification.ts';
 import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
 import { answerAbout } from './hole-answers.ts';
 import type { LogEvidence } from './log-evidence.ts';
+import type { VoidErasures } from './void-erasures.ts';
 import type { LostDeletions } from './lost-deletions.ts';
 import type { MemberConfirmation } from './member-confirmation.ts';
 
@@ -40,6 +46,7 @@ const QUIET_MS = 2_000;
 export interface HoleFillerDeps extends GroupParts {
   readonly logEvidence: Pick<LogEvidence, 'onOtherHistory'>;
   readonly lostDeletions: LostDeletions;
+  readonly voidErasures: Pick<VoidErasures, 'prematureRanges' | 'restoreAmong'>;
   readonly memberConfirmation: Pick<MemberConfirmation, 'forDevices' | 'isOwedTo' | 'receive'>;
 }
 
@@ -187,6 +194,7 @@ export class HoleFiller implements MessageListener {
   onLetter(from: PeerKey, section = EMPTY_HOLE_SECTION, isNewest: boolean): boolean {
     const { holes, suspects } = section;
     const known = this.#holesOf.get(from);
+    this.#deps.voidErasures.restoreAmong((section.answer ?? []).flatMap(({ entries }) => entries));
     if (isNewest) this.#deps.memberConfirmation.receive(from, section);
     this.#receive(from, { ...section, holes: isNewest ? holes : (known ?? []) });
     const isNews = known === undefined || holes.join() !== known.join();
@@ -213,9 +221,15 @@ export class HoleFiller implements MessageListener {
 
   /** Undefined if there is nothing to say. Only a letter that all members read has an answer. */
   async sectionForLetter(isForAll: boolean): Promise<HoleSection | undefined> {
-    if (isForAll && this.#isLetterOwed)
-      return this.#answerAbout(this.#wantedByMail, [...this.#owedByMail], ANSWER_BYTES.letter);
-    return this.#lacksEntries ? this.#question : undefined;
+    const isAnswer = isForAll && this.#isLetterOwed;
+    const section = isAnswer
+      ? await this.#answerAbout(this.#wantedByMail, [...this.#owedByMail], ANSWER_BYTES.letter)
+      : this.#question;
+    // Over a connection, `VoidErasures` fetches these itself.
+    const premature = this.#deps.voidErasures.prematureRanges();
+    if (premature.length > 0)
+      return { ...section, holes: rangesCovering([...section.holes, ...premature]) };
+    return isAnswer || this.#lacksEntries ? section : undefined;
   }
 
   /** A relay has stored a letter with this section. A device that still has holes afterwards names them again. */

@@ -22,6 +22,7 @@ import {
 import { isExpiredForm, isPremature } from '../../../shared/record/expiry.ts';
 import { chainedPart, expiryOf, isErased } from '../../../shared/record/record.ts';
 import { isRetiredAt } from '../../../shared/record/roster/rulings.ts';
+import { rangesCovering, type SeqRange } from '../../../shared/util/seq-ranges.ts';
 import { wallNow } from '../../util/clock.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { GroupParts } from '../group/parts.ts';
@@ -46,6 +47,7 @@ export interface VoidErasuresDeps extends Pick<
 > {
   readonly files: Pick<FileSharing, 'onMessageRestored'>;
   readonly onRestored: () => void;
+  readonly onLetterDue: () => void;
 }
 
 interface Tombstone {
@@ -136,6 +138,7 @@ export class VoidErasures implements MessageListener {
       else if (isDeleted === 'unknown') this.#undecided.set(id, seq);
     }
     for (const peer of this.#deps.onlinePeers.connected.keys()) this.#ask(peer);
+    if (found.some(({ entry }) => isEarly(entry))) this.#deps.onLetterDue();
     this.afterTurn();
   }
 
@@ -178,6 +181,12 @@ export class VoidErasures implements MessageListener {
     return deleted;
   }
 
+  /** The entries that were erased before their expiry. Letters name them like holes. */
+  prematureRanges(): readonly SeqRange[] {
+    const early = [...this.#wanted.values()].filter(({ entry }) => isEarly(entry));
+    return rangesCovering(early.map(({ entry: { seq } }) => [seq, seq]));
+  }
+
   onConnected(peer: PeerId): void {
     this.#asked.delete(peer);
     this.#ask(peer);
@@ -205,7 +214,7 @@ export class VoidErasures implements MessageListener {
     this.#ask(from);
   }
 
-  /** Takes the wanted ones from records whose ids the caller has checked. */
+  /** Takes the wanted ones among these records. Each must match its tombstone's digest. */
   restoreAmong(messages: readonly Message[]): void {
     const { erasures, files, lifecycle } = this.#deps;
     let hasRestored = false;
