@@ -15,7 +15,7 @@ export interface KeyTimes {
   readonly createdAt: number;
   /** Null for the newest key. */
   readonly replacedAt: number | null;
-  /** It has sealed or opened a letter with records. */
+  /** A letter with records may be sealed with it, or for it. */
   readonly isUsed: boolean;
 }
 

@@ -406,7 +406,7 @@ test.each([
   ['no head', [], [], ['unposted', 'unposted', 'unposted']],
   ['a head', [[null, 2]], [], ['acknowledged', 'acknowledged', 'unposted']],
   ['a head without its beginning', [[2, 3]], [], ['unposted', 'acknowledged', 'acknowledged']],
-  ['a head that is ahead', [[null, 9]], [], ['acknowledged', 'acknowledged', 'acknowledged']],
+  ['an own head that is lost here', [[null, 9]], [], ['unposted', 'unposted', 'unposted']],
   ['a head that is final here', [[null, 9]], [9], ['unposted', 'unposted', 'unposted']],
 ])('what a receipt with %s lacks', (_, ackRanges, committed, kinds) => {
   const { machine, state } = adaWith();
@@ -417,6 +417,23 @@ test.each([
   }));
   const needs = new PostingNeeds(state, machine.group, START);
   const all = needs.ofMessages([1, 2, 3].map(text), new Set(committed.map(idOf)));
+  expect(all.map(({ kind }) => kind)).toEqual(kinds);
+});
+
+test.each([
+  ['a head that is ahead', [9], ['acknowledged', 'acknowledged', 'acknowledged']],
+  ['the later of two branches', [3], ['acknowledged', 'unposted', 'acknowledged']],
+  ['both branches', [3, 2], ['acknowledged', 'acknowledged', 'acknowledged']],
+])('what a receipt with %s of another author lacks', (_, heads, kinds) => {
+  const { machine, state } = adaWith();
+  const author = ben.member.key;
+  ensureProgress(state, author, 0).ackRanges = heads.map((last) => ({
+    author,
+    first: null,
+    last: idOf(last),
+  }));
+  const pending = [1, 2, 3].map((n) => ({ ...text(n), author, after: n === 1 ? null : idOf(1) }));
+  const all = new PostingNeeds(state, machine.group, START).ofMessages(pending, new Set());
   expect(all.map(({ kind }) => kind)).toEqual(kinds);
 });
 

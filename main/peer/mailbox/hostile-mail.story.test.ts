@@ -2,6 +2,7 @@
 import { type Letter, recordsIn } from '../../../shared/mailbox/letter.ts';
 import { PROTOCOL } from '../../../shared/protocol-number.ts';
 import type { Entry, Message } from '../../../shared/protocol/types.ts';
+import { payloadOf } from '../../../shared/record/payload.ts';
 import {
   ADMISSION,
   DELETION,
@@ -64,7 +65,10 @@ async function adaAndEve() {
       const opened = sealer.open(outgoing.content);
       const received = opened.ok ? assembler.add({ author: '', id: '' }, opened.value) : null;
       if (received !== null) posted.push(received.letter);
-      ada.box = opened.ok ? opened.value.box : ada.box;
+      for (const { body } of received === null ? [] : recordsIn(received.letter)) {
+        const { keys } = payloadOf(body);
+        if (keys?.member.id === 2) ada.box = keys.box;
+      }
       return { id: randomUUID(), storedAt: RELAYS };
     },
     lacks: () => Promise.resolve(null),

@@ -52,10 +52,10 @@ export class LetterSealer {
     const { current } = mailStore.weeklyKeys;
     const sealer = this.#sealerOf(current);
     const hasRecords = !isBare(letter);
-    // A device whose weekly key is unknown gets no box. It then asks for a refill, and so announces its key.
+    // Stored mail keys may lack a weekly key, until their device runs again.
     const boxesOf = (some: readonly MailDevice[]): readonly string[] =>
       hasRecords
-        ? [current.box, ...some.flatMap((device) => mailStore.weeklyKeyOf(device) ?? [])]
+        ? [current.box, ...some.map((device) => mailStore.weeklyKeyOf(device) ?? device.box)]
         : [keys.box, ...some.map(({ box }) => box)];
     await sealer.prepare(boxesOf(devices));
     if (hasRecords) {
@@ -79,14 +79,20 @@ export class LetterSealer {
     const box = senderBoxOf(content);
     if (box === null || isLowOrderKey(box)) return;
     const isKnown = mailStore.data.announcedKeys[author]?.box === box;
-    const sender = isKnown ? undefined : topology.senders.find(({ nostr }) => nostr === author);
+    const senders = isKnown ? [] : topology.senders;
     // A notice has its sender's lasting key.
-    if (sender?.box === box) return;
+    if (senders.some((device) => device.box === box)) return;
+    const sender = senders.find(({ nostr }) => nostr === author);
     const before = sender && mailStore.weeklyKeyOf(sender);
     mailStore.trackWeeklyKey(author, box, createdAt);
     // This device has written before it had read that envelope.
     const isLate = createdAt < mailStore.data.sealedAt && author !== this.#deps.keys.nostr;
-    if (sender !== undefined && isLate && mailStore.weeklyKeyOf(sender) !== before)
+    if (
+      sender !== undefined &&
+      before !== undefined &&
+      isLate &&
+      mailStore.weeklyKeyOf(sender) !== before
+    )
       mailStore.machine.onOutdatedKey(sender);
   }
 

@@ -104,10 +104,13 @@ export class MailGroupSync {
   #publishKeysOnce(isCaughtUp: boolean): void {
     const { directories, group, keys, mailStore, network, outbox } = this.#deps;
     const { isOptingOut = false, isOut } = mailStore.data;
-    if (directories.mail.deviceOf(group.self) !== null) mailStore.endJoin();
-    else if (!this.#hasPublishedKeys && isCaughtUp && !isOut && !isOptingOut) {
+    const published = directories.mail.deviceOf(group.self);
+    if (published !== null) mailStore.endJoin();
+    // Without a weekly key in that record, a newcomer would seal for the lasting one.
+    const isDue = published?.weeklyBox === undefined && !this.#hasPublishedKeys;
+    if (isDue && isCaughtUp && !isOut && !isOptingOut) {
       this.#hasPublishedKeys = true;
-      mailStore.machine.onKeysPublished(group.self);
+      if (published === null) mailStore.machine.onKeysPublished(group.self);
       const signed = signedMailKeys(keys, network.member, mailStore.weeklyKeys.current.box);
       void outbox.sendWithoutEvent(MAILBOX_KEY, { keys: signed });
     }

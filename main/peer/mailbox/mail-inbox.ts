@@ -9,6 +9,7 @@ import { wallNow } from '../../util/clock.ts';
 import { type GroupIdentity, lineageOf } from '../keys/group-id.ts';
 import type { ParsedInviteLink } from '../keys/invite.ts';
 import type { RelayEvent } from '../network/nostr-relays.ts';
+import { senderBoxOf } from '../sealing/envelope.ts';
 import type { ServiceParts } from '../services/parts.ts';
 import { LetterAssembler, type ReceivedLetter } from './fragments.ts';
 import { type Awaited, HeldEvents } from './nostr/held-events.ts';
@@ -128,11 +129,18 @@ export class MailInbox {
   }
 
   /** Handles a member's envelope that has no box for any key of this device: its sender did not know this device, or its weekly key. */
-  #onUnreadable({ author, createdAt }: RelayEvent): void {
+  #onUnreadable({ author, content, createdAt }: RelayEvent): void {
     const { directories, group, keys, mailStore, recovery, topology } = this.#deps;
     // This folder is an old copy, and the letter may have numbers that it lacks.
-    if (author === keys.nostr && createdAt > mailStore.weeklyKeys.knownSince) {
-      recovery.dispatch({ kind: 'doubted', why: 'restored', since: mailStore.weeklyKeys.knownSince });
+    if (
+      author === keys.nostr &&
+      mailStore.weeklyKeys.isAhead(senderBoxOf(content) ?? '', createdAt)
+    ) {
+      recovery.dispatch({
+        kind: 'doubted',
+        why: 'restored',
+        since: mailStore.weeklyKeys.knownSince,
+      });
       mailStore.requireReceipt('refill');
     }
     const sender = topology.otherDevices.find(({ nostr }) => nostr === author);

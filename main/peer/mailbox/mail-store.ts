@@ -24,6 +24,9 @@ import {
 } from '../../../shared/mailbox/state.ts';
 import type { InviteKey, MessageId, PeerError, PeerKey, Seq } from '../../../shared/model.ts';
 import { UNNAMED_PROTOCOL } from '../../../shared/protocol-number.ts';
+import type { Message } from '../../../shared/protocol/types.ts';
+import { hasTrait } from '../../../shared/record/record-types.ts';
+import { recordTypeOf } from '../../../shared/record/record.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
 import {
   fromFormat,
@@ -255,6 +258,10 @@ function migrated({ posted: times, ...stored }: Stored): MailData {
   return { ...stored, members: Object.fromEntries(members), deposits };
 }
 
+function isContent({ body }: Message): boolean {
+  return !hasTrait(recordTypeOf(body), 'bookkeeping');
+}
+
 interface LoadOptions {
   readonly fork?: LoadedGroup['fork'];
   readonly writer?: StateWriter;
@@ -394,6 +401,16 @@ export class MailStore {
     this.scheduleSave();
   }
 
+  /** Erases the weekly keys, and those of histories' blobs. */
+  async eraseKeys(): Promise<void> {
+    const { blobs } = this.#data;
+    if (this.weeklyKeys.all.length === 0) return;
+    blobs.historyPointers = [];
+    for (const history of blobs.histories) Object.assign(history, { pointer: null, to: [] });
+    this.scheduleSave();
+    await this.weeklyKeys.eraseAll();
+  }
+
   trackSealed(): void {
     this.#update({ sealedAt: wallNow() });
   }
@@ -465,6 +482,12 @@ export class MailStore {
       if (event.kind === 'durable') this.machine.onDurable(event.message, monotonicNow());
     for (const entry of committed)
       if (entry.kind !== 'voters' && entry.author === self) deliveries.trackCommitted(entry);
+    // A letter with these records may be sealed for the key, even if no relay ever serves it.
+    const [newest] = this.weeklyKeys.all;
+    const hasContent = (): boolean =>
+      committed.some((entry) => entry.kind === 'message' && isContent(entry)) ||
+      events.some((event) => 'message' in event && isContent(event.message));
+    if (newest?.isUsed === false && hasContent()) this.weeklyKeys.mark(newest.box, 'isUsed');
     if (status !== null) this.#trackQuorum(status.established);
   }
 

@@ -325,7 +325,8 @@ export class MailboxLifecycle {
     while (!this.#isClosed && (this.#running !== null) !== this.shouldRun)
       await (this.#running === null ? this.#start(mailStore) : this.#stop(this.#running));
     // Nothing replaces or erases the keys while the mailbox does not run.
-    if (!this.#isClosed && this.#running === null && !this.awaitsConsent) await mailStore.weeklyKeys.eraseAll();
+    if (!this.#isClosed && this.#running === null && !this.awaitsConsent)
+      await mailStore.eraseKeys();
     this.#context.onChange();
   }
 
@@ -369,9 +370,12 @@ export class MailboxLifecycle {
   }
 
   /** Does nothing if there is one. */
-  createWeeklyKey({ weeklyKeys }: MailStore): Promise<void> {
+  createWeeklyKey(mailStore: MailStore): Promise<void> {
     const { directories, group } = this.#deps;
-    return weeklyKeys.createIfMissing(!directories.mail.hasKeys(group.self));
+    const isFirst = !directories.mail.hasKeys(group.self);
+    // Mail may wait for a key that is gone.
+    if (!isFirst && mailStore.weeklyKeys.all.length === 0) mailStore.requireReceipt('refill');
+    return mailStore.weeklyKeys.createIfMissing(isFirst);
   }
 
   /** Withdraws this device's mail keys, so that other members are not told that their messages await a peer that won't fetch them. */

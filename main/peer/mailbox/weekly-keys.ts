@@ -36,8 +36,10 @@ const KEY = v.object({
 export type WeeklyKey = Readonly<v.InferOutput<typeof KEY>>;
 
 export class WeeklyKeys {
-  /** An unreadable envelope of this device after this time has a key that this folder has never had. Infinity if it had none at the start. */
+  /** The `since` of the newest key at the start; Infinity if there was none. */
   readonly knownSince: number;
+  /** The keys that this folder has had since the start, erased ones included. */
+  readonly #held = new Set<string>();
   /** Null once closed. */
   #path: string | null;
   readonly #writer: StateWriter;
@@ -49,11 +51,17 @@ export class WeeklyKeys {
   #savedBox: string | undefined;
   #saving: Promise<unknown> = Promise.resolve();
 
-  constructor(folder: string, stored: readonly WeeklyKey[], writer: StateWriter, stamp: () => number) {
+  constructor(
+    folder: string,
+    stored: readonly WeeklyKey[],
+    writer: StateWriter,
+    stamp: () => number,
+  ) {
     this.#path = files.join(folder, WEEKLY_KEYS_FILE);
     this.#writer = writer;
     this.#stamp = stamp;
     this.#keys = stored;
+    for (const { box } of stored) this.#held.add(box);
     this.#savedBox = stored[0]?.box;
     this.knownSince = stored[0]?.since ?? Infinity;
   }
@@ -67,6 +75,11 @@ export class WeeklyKeys {
   get current(): WeeklyKey {
     const saved = this.#keys.find(({ box }) => box === this.#savedBox);
     return must(saved ?? this.#keys.at(-1), 'there is a weekly key');
+  }
+
+  /** Whether an envelope of this device, with this key and time, is from a later state than this folder. */
+  isAhead(box: string, createdAt: number): boolean {
+    return createdAt > this.knownSince && !this.#held.has(box);
   }
 
   /** `isFirst`: this device has never published mail keys, so their record announces the key. */
@@ -130,6 +143,7 @@ export class WeeklyKeys {
 
   #set(keys: readonly WeeklyKey[]): void {
     this.#keys = keys;
+    for (const { box } of keys) this.#held.add(box);
     const path = this.#path;
     if (path === null) return;
     // A retry writes the keys of its own time.

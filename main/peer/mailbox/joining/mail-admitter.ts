@@ -172,7 +172,10 @@ export class MailAdmitter {
     if (!isValid || isLowOrderKey(keys.box)) return true;
     if (this.#withdrawn.has(admission.joiner)) return true;
     // A guest that is admitted already may have a new key for its welcome.
-    if (keys.weeklyBox !== undefined && this.#deps.directories.mail.hasKeys(admission.joiner))
+    if (
+      keys.weeklyBox !== undefined &&
+      this.#deps.directories.mail.deviceOf(admission.joiner)?.nostr === author
+    )
       this.#deps.mailStore.trackWeeklyKey(author, keys.weeklyBox, createdAt);
     const isStaggered = this.#hasReadBacklog && isLive({ createdAt });
     const dueAt = monotonicNow() + (isStaggered ? staggerMsOf(this.#deps.topology.mailGroup) : 0);

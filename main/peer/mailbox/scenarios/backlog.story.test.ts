@@ -200,7 +200,14 @@ test('who opts out keeps no mail on disk, and loses none by it', async () => {
   expect(existsSync(file)).toBe(false);
   resetLine();
   await peer.mailbox.setOptedOut({ isOut: false });
-  await until(async () => expect(await finalTexts(peer)).toEqual(texts));
+  // His keys have gone too, so he needs a member's visit.
+  await sleep(VISIT_MS);
+  await quit(peer);
+  const writer = await ada.startAndRead();
+  await sleep(20 * VISIT_MS);
+  await quit(writer);
+  const reader = await ben.start();
+  await until(async () => expect(await finalTexts(reader)).toEqual(texts));
 });
 
 test('a welcome arrives whose fragments take more than one visit', async () => {

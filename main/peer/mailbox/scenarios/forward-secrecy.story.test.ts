@@ -264,3 +264,34 @@ test('a device that stays out of the mailbox keeps no key', async () => {
   await peer.mailbox.setOptedOut({ isOut: true });
   expect(readdirSync(ben.data)).not.toContain(WEEKLY_KEYS_FILE);
 });
+
+test('a phone that has got a premature tombstone gets the message by mail', async () => {
+  const world = await World.create();
+  const [ada, ben] = await world.pairByMail();
+  const host = await ada.startAndRead();
+  valueOf(await host.expiries.setLifetime({ seconds: 300 }));
+  await quit(host);
+  await visit(ada, 'for five minutes');
+  letPass(360_000);
+  expect(await visit(ben)).toEqual([]);
+  letPass(-360_000);
+  for (const person of [ben, ada]) await visit(person);
+  expect(await visit(ben)).toEqual(['for five minutes']);
+});
+
+test('a key is replaced also if no relay has served the letter for it', async () => {
+  const world = await World.create();
+  const [ada, ben] = await world.pairByMail();
+  for (const days of [7, 7]) {
+    letPass(days * DAY_MS);
+    for (const person of [ada, ben]) await visit(person);
+  }
+  const keyOf = () => JSON.parse(readFileSync(join(ben.data, WEEKLY_KEYS_FILE), 'utf8')).keys[0];
+  expect(keyOf().isUsed).toBe(false);
+  await visit(ada, 'withheld');
+  for (const relay of world.relays) relay.lose();
+  const [, reader] = [await ada.start(), await ben.start()];
+  await until(async () => expect(await finalTexts(reader)).toEqual(['withheld']), 120_000);
+  await reader.close();
+  expect(keyOf().isUsed).toBe(true);
+});
