@@ -12,7 +12,13 @@ import { hexOf } from '../util/bytes.ts';
 import { BLOB_FOLDER } from '../peer/files/file-sharing.ts';
 
 /** The database comes last, so that the next start completes an interrupted run. */
-const GROUP_FILES = ['mailbox.json', WEEKLY_KEYS_FILE, BLOB_FOLDER, `${DATABASE_FILE}-wal`, DATABASE_FILE];
+const GROUP_FILES = [
+  'mailbox.json',
+  WEEKLY_KEYS_FILE,
+  BLOB_FOLDER,
+  `${DATABASE_FILE}-wal`,
+  DATABASE_FILE,
+];
 
 /** `origin` is hex. */
 export function holdsGroup({ group }: StoredState, origin: string): boolean {

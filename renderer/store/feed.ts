@@ -75,12 +75,6 @@ export function createFeed(
     refresh();
   }
 
-  function dropOutdatedPlaces(event: RendererEvent): void {
-    if (!('group' in event)) return;
-    const recentPlaces = recentPlacesAfter(store.getState(), event);
-    if (recentPlaces !== store.getState().recentPlaces) store.setFields({ recentPlaces });
-  }
-
   function leaveFor(place: Place | null): void {
     store.apply({ kind: 'place-chosen', place });
   }
@@ -90,8 +84,8 @@ export function createFeed(
     const generation = latestGeneration;
     const isLatest = (): boolean => !closed && generation === latestGeneration;
     buffered ??= [];
-    // A place that the user has just left lacks these.
-    for (const event of buffered) dropOutdatedPlaces(event);
+    // These were never applied to the place that the user has just left, so they may outdate it.
+    for (const event of buffered) dropOutdatedPlaces(store, event);
     const settle = (outcome: ChatEvent): void => {
       if (!isLatest()) return;
       const events = buffered ?? [];
@@ -117,17 +111,10 @@ export function createFeed(
 
   const unsubscribe = bridge.subscribe((event) => {
     // Before any buffering, since the user may go back while a snapshot is in flight.
-    dropOutdatedPlaces(event);
+    dropOutdatedPlaces(store, event);
     if (event.kind !== 'command-chosen' && event.kind !== 'group-changed') handleEvent(event);
   });
-  // The events of a new generation are dropped until its snapshot, which has no thread. So the thread is then selected again.
-  const stopThreads = store.subscribe((state, before) => {
-    const [was, is] = [selectedThreadOf(before), selectedThreadOf(state)];
-    if (shallow(was, is)) return;
-    if (was !== null && was.group !== is?.group)
-      ignoreFailure(bridge.selectThread({ group: was.group, thread: null }));
-    if (is !== null) ignoreFailure(bridge.selectThread({ group: is.group, thread: is.thread }));
-  });
+  const stopThreads = followThread(bridge, store);
   return {
     refresh: () => refresh(),
     refreshAfter: (select) => {
@@ -157,4 +144,21 @@ async function loadSnapshot(
   const app = await bridge.getApp({});
   if (app.selected === null) return { app, snapshot: null };
   return { app, ...(await getSnapshot(app, app.selected)) };
+}
+
+function dropOutdatedPlaces(store: StateStore, event: RendererEvent): void {
+  if (!('group' in event)) return;
+  const recentPlaces = recentPlacesAfter(store.getState(), event);
+  if (recentPlaces !== store.getState().recentPlaces) store.setFields({ recentPlaces });
+}
+
+/** The events of a new generation are dropped until its snapshot, which has no thread. So the thread is then selected again. */
+function followThread(bridge: LockstepBridge, store: StateStore): () => void {
+  return store.subscribe((state, before) => {
+    const [was, is] = [selectedThreadOf(before), selectedThreadOf(state)];
+    if (shallow(was, is)) return;
+    if (was !== null && was.group !== is?.group)
+      ignoreFailure(bridge.selectThread({ group: was.group, thread: null }));
+    if (is !== null) ignoreFailure(bridge.selectThread({ group: is.group, thread: is.thread }));
+  });
 }

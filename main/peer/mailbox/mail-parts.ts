@@ -121,7 +121,16 @@ export function assembleMail(
   const keys = mailIdentityOf(identity);
   const sealer = new Sealer(keys);
   const letterSealer = new LetterSealer({ keys, sealer, mailStore, topology });
-  const common: CommonDeps = { ...deps, closed, keys, relays, sealer, letterSealer, mailStore, topology };
+  const common: CommonDeps = {
+    ...deps,
+    closed,
+    keys,
+    relays,
+    sealer,
+    letterSealer,
+    mailStore,
+    topology,
+  };
 
   const pushSubscriptions = new PushSubscriptionStore(common);
   const composer = new LetterComposer(common);

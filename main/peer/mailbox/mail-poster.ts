@@ -290,7 +290,10 @@ export class MailPoster {
     return composer.withEntries({ ...snapshot.blank, messages }, carried);
   }
 
-  #seal({ devices, fragments, letter, seal, tag }: OutgoingLetter, index: number): OutgoingEvent | null {
+  #seal(
+    { devices, fragments, letter, seal, tag }: OutgoingLetter,
+    index: number,
+  ): OutgoingEvent | null {
     const { keys, topology } = this.#deps;
     const members = new Set(topology.devices.map(({ member }) => member.key));
     const recipients = devices.filter(({ member }) => members.has(member.key));

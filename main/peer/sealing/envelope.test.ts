@@ -21,7 +21,9 @@ const text = encodeUtf8('see you at eight');
 test('only the recipients open an envelope', () => {
   const envelope = new Sealer(ada).seal(text, [ada.box, ben.box]);
   for (const one of [ada, ben])
-    expect(new Sealer(one).open(envelope)).toEqual(ok({ box: ada.box, openedWith: one.box, content: text }));
+    expect(new Sealer(one).open(envelope)).toEqual(
+      ok({ box: ada.box, openedWith: one.box, content: text }),
+    );
   expect(new Sealer(eve).open(envelope)).toEqual(err('not-for-us'));
 });
 
@@ -33,7 +35,9 @@ test('an old envelope opens whose box uses the flipped nonce', () => {
   expect(sodium.crypto_box_open_easy(key, box, nonce, sender, secret)).toBe(true);
   nonce[23] ^= 1;
   sodium.crypto_box_easy(box, key, nonce, sender, secret);
-  expect(new Sealer(ben).open(envelope)).toEqual(ok({ box: ada.box, openedWith: ben.box, content: text }));
+  expect(new Sealer(ben).open(envelope)).toEqual(
+    ok({ box: ada.box, openedWith: ben.box, content: text }),
+  );
 });
 
 test('libsodium opens an envelope with crypto_box and crypto_secretbox', () => {

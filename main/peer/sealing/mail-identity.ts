@@ -27,7 +27,11 @@ export function mailIdentityOf(identity: Identity): MailIdentity {
 }
 
 /** The public keys, signed for a MAILBOX_KEY record or a join request. */
-export function signedMailKeys({ box, identity, nostr }: MailIdentity, member: PeerInfo, weeklyBox: string): MailKeys {
+export function signedMailKeys(
+  { box, identity, nostr }: MailIdentity,
+  member: PeerInfo,
+  weeklyBox: string,
+): MailKeys {
   const keys = { member: { ...member, address: '' }, nostr, box, weeklyBox };
   return { ...keys, signature: identity.sign(mailKeysSignedBytes(keys)) };
 }

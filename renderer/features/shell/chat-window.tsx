@@ -8,6 +8,7 @@ import { must } from '../../../shared/util/assert.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
 import type { ChatState } from '../../store/chat-state.ts';
+import type { ChatState } from '../../store/chat-state.ts';
 import { describeGroupHealth, type GroupHealth } from '../../store/group-health.ts';
 import { healthDisplayDelay } from '../../store/panel-state.ts';
 import { shownPlace } from '../../store/composer/place.ts';
@@ -59,6 +60,10 @@ function ComposerWithDraft(props: ComponentProps<typeof Composer>) {
   return (isDue || wasDue) && <Composer key={props.place.topic} {...props} />;
 }
 
+function hasRows({ conversation, destination }: ChatState): boolean {
+  return destination === null || conversation.isRecalled === true;
+}
+
 export function ChatWindow(props: {
   /** Null from the tap that leads here until the snapshot arrives, unless the place is a recent one. */
   readonly phase: Extract<GroupPhase, { readonly kind: 'open' }> | null;
@@ -78,10 +83,7 @@ export function ChatWindow(props: {
   const isListed = useChat(({ app }) => selectedGroup(app)?.isArchived !== true);
   const isSelecting = useChat((state) => state.selection !== null);
   const place = must(useChat(useShallow(shownPlace)), 'a conversation is on screen');
-  const isLoaded =
-    useChat(
-      ({ conversation, destination }) => destination === null || conversation.isRecalled === true,
-    ) && phase !== null;
+  const isLoaded = useChat(hasRows) && phase !== null;
   const isWritable = useChat(isSelectedGroupWritable);
   const { hidesElections, showsProtocol } = useChat((state) => state.app.settings);
   const language = useLanguage();

@@ -35,34 +35,14 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
     return store.waitFor(({ destination }) => destination === null);
   }
 
-  /** A thread opens only once the row is known, because its end would count as read once it is shown. A pending answer is near the end. */
-  async function goToAnswer(
-    group: GroupRef,
-    thread: MessageId,
-    { id = '', seq }: Target,
-    isSuperseded: () => boolean,
-  ): Promise<void> {
-    if (seq === null) {
-      store.setFields({ threadRoot: thread });
-      await store.waitFor((state) => state.thread !== null || state.threadRoot !== thread);
-    }
-    const shown = store.getState().thread;
-    const rowIndex =
-      seq === null
-        ? shown && rowIndexOf(shown, id)
-        : await bridge.findRowIndex({ group, seq, thread });
-    if (rowIndex === null || isSuperseded()) return;
-    const threadScrollRequest = { kind: 'row', rowIndex, keepsReturnPosition: false } as const;
-    store.setFields({ threadRoot: thread, threadScrollRequest });
-  }
-
   /** Leaves the view on screen unless the row is known to be in it. A muted topic's row is shown in that topic, any other among all topics. */
   async function goTo(target: Target, keepsReturnPosition: boolean): Promise<void> {
     const group = selected();
     if (group === null) return;
     const isSuperseded = beginJump(group);
     const { id, seq, staysInThread, threadRoot, topic } = target;
-    if (staysInThread && threadRoot) return goToAnswer(group, threadRoot, target, isSuperseded);
+    if (staysInThread && threadRoot)
+      return goToAnswer(bridge, store, { group, thread: threadRoot }, target, isSuperseded);
     if (staysInThread) return;
     const { conversation, topicUnread } = store.getState();
     const isLoaded = seq !== null && hasLoadedSeq(conversation, seq);
@@ -165,4 +145,26 @@ async function findMessage(
   return (
     messageById(store.getState(), id) ?? (await bridge.findMessages({ group, messages: [id] }))[0]
   );
+}
+
+/** A thread opens only once the row is known, because its end would count as read once it is shown. A pending answer is near the end. */
+async function goToAnswer(
+  bridge: LockstepBridge,
+  store: StateStore,
+  { group, thread }: { readonly group: GroupRef; readonly thread: MessageId },
+  { id = '', seq }: Target,
+  isSuperseded: () => boolean,
+): Promise<void> {
+  if (seq === null) {
+    store.setFields({ threadRoot: thread });
+    await store.waitFor((state) => state.thread !== null || state.threadRoot !== thread);
+  }
+  const shown = store.getState().thread;
+  const rowIndex =
+    seq === null
+      ? shown && rowIndexOf(shown, id)
+      : await bridge.findRowIndex({ group, seq, thread });
+  if (rowIndex === null || isSuperseded()) return;
+  const threadScrollRequest = { kind: 'row', rowIndex, keepsReturnPosition: false } as const;
+  store.setFields({ threadRoot: thread, threadScrollRequest });
 }

@@ -149,7 +149,9 @@ test.for(['final', 'pending'])(
     const sealer = new Sealer(keys);
     const letters = posted().map(({ content }) => {
       const envelope = Buffer.from(content, 'base64');
-      const letter = decodeLetter(valueOf(sealer.open(envelope, keys.weekly)).content.subarray(LETTER_OVERHEAD));
+      const letter = decodeLetter(
+        valueOf(sealer.open(envelope, keys.weekly)).content.subarray(LETTER_OVERHEAD),
+      );
       const last = letter.segment?.entries.at(-1);
       const segment = last
         ? { ...letter.segment, prev: { ...last, seq: last.seq - 1 }, entries: [last] }
