@@ -141,6 +141,9 @@ async function measure(host: 'app' | 'page'): Promise<void> {
           printRow(`${size} ${name}: ${step}`, ['', '', ms.toFixed(0)]);
         };
         await run({ app, ben, folder: data, joinGroup, time, timeUntilShown }, size);
+        await session.send('HeapProfiler.collectGarbage');
+        const { usedSize } = await session.send('Runtime.getHeapUsage');
+        console.log(`${size} ${name}: the heap has ${(usedSize / 1e6).toFixed(1)} MB afterwards`);
       }
     }
     await app.kill();

@@ -3,7 +3,7 @@ import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { err, ok, type Result } from '../../shared/util/result.ts';
 import { decodeRoots, groupOf } from '../peer/keys/group-id.ts';
-import { WEEKLY_KEYS_FILE } from '../peer/mailbox/weekly-keys.ts';
+import { WEEKLY_KEYS_FILE } from '../peer/mailbox/keys/weekly-keys.ts';
 import { DATABASE_FILE } from '../peer/storage/file-names.ts';
 import type { StoredState } from '../peer/storage/log-store.ts';
 import { fsyncPath } from '../platform/fs/fsync.ts';

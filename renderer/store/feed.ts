@@ -75,9 +75,7 @@ export function createFeed(
     refresh();
   }
 
-  function leaveFor(place: Place | null): void {
-    store.apply({ kind: 'place-chosen', place });
-  }
+  const leaveFor = (place: Place | null): void => store.apply({ kind: 'place-chosen', place });
 
   function refresh(selecting?: Promise<unknown>): void {
     latestGeneration += 1;

@@ -21,6 +21,7 @@ import {
 } from '../model.ts';
 import { NO_TOPIC } from '../read-marks.ts';
 import type { Comparison } from '../safety-check.ts';
+import { LIFETIME_SECONDS_MAX } from '../record/lifetime.ts';
 import { PICTURE_BYTES_MAX } from '../record/group-info-limits.ts';
 import { LIST_STYLES, OPTIONS_MAX } from '../record/list.ts';
 import type { ServerProbe } from '../status/mailbox.ts';
@@ -612,7 +613,11 @@ export const GROUP_INFO_REQUESTS = {
 /** The timer of an open group's messages; handled by main/peer/services/expiries.ts. */
 export const EXPIRY_REQUESTS = {
   /** New messages disappear after this many seconds, or with 0 stay. Admins only, or either person in a direct chat. */
-  setLifetime: groupRequest('journalled', { seconds: v.number() }, orError<MessageId>),
+  setLifetime: groupRequest(
+    'journalled',
+    { seconds: integer(0, LIFETIME_SECONDS_MAX) },
+    orError<MessageId>,
+  ),
 };
 
 /** Membership commands in an open group; handled by main/peer/commands/membership-commands.ts. */

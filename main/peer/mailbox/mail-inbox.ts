@@ -18,7 +18,7 @@ import { groupOfWelcome } from './joining/mail-joiner.ts';
 import { WelcomeSightings } from './joining/welcome-sightings.ts';
 import type { MailIdentity } from '../sealing/mail-identity.ts';
 import type { LetterApplier } from './letter-applier.ts';
-import type { LetterSealer } from './letter-sealer.ts';
+import type { LetterSealer } from './keys/letter-sealer.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';
 

@@ -20,7 +20,7 @@ import { JoinRefusalMail } from './joining/join-refusal-mail.ts';
 import { isReturning } from './joining/returning.ts';
 import { composeWelcome } from './joining/welcome.ts';
 import { LetterComposer } from './letter-composer.ts';
-import { LetterSealer } from './letter-sealer.ts';
+import { LetterSealer } from './keys/letter-sealer.ts';
 import { MailFeed } from './mail-feed.ts';
 import { type MailIdentity, mailIdentityOf } from '../sealing/mail-identity.ts';
 import { MailInbox } from './mail-inbox.ts';

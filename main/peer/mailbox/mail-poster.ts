@@ -19,7 +19,7 @@ import type { HoleFiller } from '../services/hole-filler.ts';
 import type { FileServerTransfers } from './file-servers/transfers.ts';
 import { fragmentsOf } from './fragments.ts';
 import type { LetterComposer, ReplicaSnapshot } from './letter-composer.ts';
-import type { LetterSealer, Seal } from './letter-sealer.ts';
+import type { LetterSealer, Seal } from './keys/letter-sealer.ts';
 import type { MailIdentity } from '../sealing/mail-identity.ts';
 import type { MailStore } from './mail-store.ts';
 import type { MailTopology } from './mail-topology.ts';

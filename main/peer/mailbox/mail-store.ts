@@ -43,7 +43,7 @@ import * as v from 'valibot';
 import type { Ready } from '../../../shared/protocol/ready.ts';
 import { welcomeTagOf } from './joining/join-request.ts';
 import { StateWriter } from '../../util/state-writer.ts';
-import { readWeeklyKeys, type WeeklyKey, WeeklyKeys } from './weekly-keys.ts';
+import { readWeeklyKeys, type WeeklyKey, WeeklyKeys } from './keys/weekly-keys.ts';
 
 const FILE = 'mailbox.json';
 /** Changes within this time share one write. */

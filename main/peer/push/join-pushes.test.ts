@@ -14,7 +14,7 @@ function addressees(self) {
     subscriptions: byKey(() => ({})),
   };
   const pushes = createJoinPushes({
-    group: { roster: {}, self, devicesOf: () => [], personOf: (key) => key },
+    group: { roster: { onlyAsks: () => false }, self, devicesOf: () => [], personOf: (key) => key },
     mail,
     status: { current: () => ({ members, groupName: '' }) },
     subscribers: {

@@ -8,7 +8,6 @@ import { must } from '../../../shared/util/assert.ts';
 import { useDelayedValue } from '../../hooks/use-delayed-value.ts';
 import { useLanguage } from '../../hooks/use-language.ts';
 import type { ChatState } from '../../store/chat-state.ts';
-import type { ChatState } from '../../store/chat-state.ts';
 import { describeGroupHealth, type GroupHealth } from '../../store/group-health.ts';
 import { healthDisplayDelay } from '../../store/panel-state.ts';
 import { shownPlace } from '../../store/composer/place.ts';

@@ -42,7 +42,7 @@ export function createNavigation(bridge: LockstepBridge, store: StateStore, plac
     const isSuperseded = beginJump(group);
     const { id, seq, staysInThread, threadRoot, topic } = target;
     if (staysInThread && threadRoot)
-      return goToAnswer(bridge, store, { group, thread: threadRoot }, target, isSuperseded);
+      return goToAnswer(bridge, store, { ...target, group, thread: threadRoot }, isSuperseded);
     if (staysInThread) return;
     const { conversation, topicUnread } = store.getState();
     const isLoaded = seq !== null && hasLoadedSeq(conversation, seq);
@@ -151,8 +151,12 @@ async function findMessage(
 async function goToAnswer(
   bridge: LockstepBridge,
   store: StateStore,
-  { group, thread }: { readonly group: GroupRef; readonly thread: MessageId },
-  { id = '', seq }: Target,
+  {
+    group,
+    id = '',
+    seq,
+    thread,
+  }: Target & { readonly group: GroupRef; readonly thread: MessageId },
   isSuperseded: () => boolean,
 ): Promise<void> {
   if (seq === null) {

@@ -8,7 +8,7 @@ import { Sealer, senderBoxOf } from '../../sealing/envelope.ts';
 import { x25519PublicKeyOf } from '../../sealing/note-sealer.ts';
 import { linkOf, SILENT, temporaryFolder, until, valueOf } from '../../testing/peers.ts';
 import { createRelayPool } from '../nostr/pool.ts';
-import { WEEKLY_KEYS_FILE } from '../weekly-keys.ts';
+import { WEEKLY_KEYS_FILE } from '../keys/weekly-keys.ts';
 import {
   DAY_MS,
   finalTexts,

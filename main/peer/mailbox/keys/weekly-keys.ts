@@ -1,5 +1,5 @@
 /**
- * This device's weekly keys: the random X25519 keys that give its mail forward secrecy (README.md). They have a file of their own, of
+ * This device's weekly keys: the random X25519 keys that give its mail forward secrecy (../README.md). They have a file of their own, of
  * which no damaged copy is kept. Losing it loses no message: the letters for its keys are posted again.
  */
 import { crypto } from '#platform/crypto';
@@ -9,15 +9,15 @@ import {
   erasureTimeOf,
   replacementTimeOf,
   withoutFuture,
-} from '../../../shared/mailbox/key-schedule.ts';
-import { count, key as hexKey } from '../../../shared/mailbox/state.ts';
-import { KEY_BYTES } from '../../../shared/protocol/wire/key.ts';
-import { must } from '../../../shared/util/assert.ts';
-import { parseJson } from '../../../shared/util/parse-json.ts';
-import { bytesOfHex, hexOf } from '../../util/bytes.ts';
-import { wallNow } from '../../util/clock.ts';
-import type { StateWriter } from '../../util/state-writer.ts';
-import { secureRandomBytes } from '../keys/identity.ts';
+} from '../../../../shared/mailbox/key-schedule.ts';
+import { count, key as hexKey } from '../../../../shared/mailbox/state.ts';
+import { KEY_BYTES } from '../../../../shared/protocol/wire/key.ts';
+import { must } from '../../../../shared/util/assert.ts';
+import { parseJson } from '../../../../shared/util/parse-json.ts';
+import { bytesOfHex, hexOf } from '../../../util/bytes.ts';
+import { wallNow } from '../../../util/clock.ts';
+import type { StateWriter } from '../../../util/state-writer.ts';
+import { secureRandomBytes } from '../../keys/identity.ts';
 
 export const WEEKLY_KEYS_FILE = 'weekly-keys.json';
 

@@ -2,19 +2,19 @@
  * Chooses the keys of a letter's envelopes, and keeps the weekly keys to their schedule. Every envelope names its sender's weekly key, so
  * a device learns the others' keys also from envelopes that it can't open.
  */
-import type { MailDevice } from '../../../shared/mailbox/directory.ts';
-import { erasureTimeOf, replacementTimeOf } from '../../../shared/mailbox/key-schedule.ts';
-import { isBare, type Letter } from '../../../shared/mailbox/letter.ts';
-import { isLowOrderKey } from '../../../shared/mailbox/low-order-keys.ts';
-import { HOUR_MS } from '../../../shared/util/durations.ts';
-import type { Result } from '../../../shared/util/result.ts';
-import { bytesOfHex } from '../../util/bytes.ts';
-import { monotonicNow, wallNow } from '../../util/clock.ts';
-import type { RelayEvent } from '../network/nostr-relays.ts';
-import { type OpenedEnvelope, Sealer, senderBoxOf } from '../sealing/envelope.ts';
-import type { MailIdentity } from '../sealing/mail-identity.ts';
-import type { MailStore } from './mail-store.ts';
-import type { MailTopology } from './mail-topology.ts';
+import type { MailDevice } from '../../../../shared/mailbox/directory.ts';
+import { erasureTimeOf, replacementTimeOf } from '../../../../shared/mailbox/key-schedule.ts';
+import { isBare, type Letter } from '../../../../shared/mailbox/letter.ts';
+import { isLowOrderKey } from '../../../../shared/mailbox/low-order-keys.ts';
+import { HOUR_MS } from '../../../../shared/util/durations.ts';
+import type { Result } from '../../../../shared/util/result.ts';
+import { bytesOfHex } from '../../../util/bytes.ts';
+import { monotonicNow, wallNow } from '../../../util/clock.ts';
+import type { RelayEvent } from '../../network/nostr-relays.ts';
+import { type OpenedEnvelope, Sealer, senderBoxOf } from '../../sealing/envelope.ts';
+import type { MailIdentity } from '../../sealing/mail-identity.ts';
+import type { MailStore } from '../mail-store.ts';
+import type { MailTopology } from '../mail-topology.ts';
 import type { WeeklyKey } from './weekly-keys.ts';
 
 /** A connection that has died while the computer slept is noticed within this time. */
