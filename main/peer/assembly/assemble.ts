@@ -63,6 +63,7 @@ import { ClockMonitor } from '../services/clock-monitor.ts';
 import { Debts } from '../services/debts.ts';
 import { DepartureProof } from '../services/departure-proof.ts';
 import { Diagnostics } from '../services/diagnostics.ts';
+import { UndeliveredNotice } from '../group/undelivered-notice.ts';
 import { Expiries } from '../services/expiries.ts';
 import { FeatureAnnouncer } from '../services/feature-announcer.ts';
 import { ForkAnnouncements } from '../services/fork-announcements.ts';
@@ -298,9 +299,13 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const expiries: Expiries = new Expiries({
     ...groupParts,
     files,
-    handoffs,
     healing,
     voidErasures,
+  });
+  const undeliveredNotice = new UndeliveredNotice({
+    ...groupParts,
+    isOnlyHere: (record) => handoffs.isOnlyHere(record),
+    mailDeliveries: () => (mailbox.reading === 'awaited' ? null : mailbox.deliveries()),
   });
   const services: ServiceParts = {
     ...groupParts,
@@ -324,6 +329,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     memberConfirmation,
     voidErasures,
     expiries,
+    undeliveredNotice,
     storageReceipts: new StorageReceipts({ ...groupParts, debts, handoffs }),
   };
 

@@ -2,10 +2,10 @@
  * Makes messages disappear (shared/record/expiry.ts). It gives this device's records their expiry, and has each record erased when that has
  * come by this device's clock. The store erases what is due when it opens, and returns nothing that is due from a read.
  */
-import type { MessageId, PeerError, SendOutcome } from '../../../shared/model.ts';
+import type { MessageId, SendOutcome } from '../../../shared/model.ts';
 import type { Message } from '../../../shared/protocol/types.ts';
 import { readUuid } from '../../../shared/protocol/wire/uuid.ts';
-import { dueTimeOf, isExpiredForm } from '../../../shared/record/expiry.ts';
+import { dueTimeOf } from '../../../shared/record/expiry.ts';
 import { isLifetime, LIFETIME_SECONDS_MIN } from '../../../shared/record/lifetime.ts';
 import {
   EDIT,
@@ -14,7 +14,7 @@ import {
   REACTION,
   TOPIC_MOVE,
 } from '../../../shared/record/record-types.ts';
-import { expiryOf, isAmendment } from '../../../shared/record/record.ts';
+import { expiryOf } from '../../../shared/record/record.ts';
 import type { PeerStatus } from '../../../shared/status/peer.ts';
 import type { Tapped } from '../../../shared/taps.ts';
 import { Alarm, wallNow } from '../../util/clock.ts';
@@ -22,10 +22,8 @@ import { badCommand, onlyAdminsCan } from '../command-errors.ts';
 import type { FileSharing } from '../files/file-sharing.ts';
 import type { GroupParts } from '../group/parts.ts';
 import type { StatusExtension } from '../group/status-reporter.ts';
-import { uncommittedOnDisk } from '../group/history.ts';
 import type { RecordRequest } from '../record/record-writer.ts';
-import type { MessageArrival, MessageListener } from '../runtime/message-listener.ts';
-import type { Handoffs } from './handoffs.ts';
+import type { MessageListener } from '../runtime/message-listener.ts';
 import type { Healing } from './healing.ts';
 import type { VoidErasures } from './void-erasures.ts';
 
@@ -38,15 +36,8 @@ const WAIT_MAX_MS = 8_000;
 /** A member whose clock is ahead advances the hybrid clock, and so a message's time. That lengthens its life by no more than this. */
 const TIME_LEAD_MAX_MS = 1_000;
 
-const UNDELIVERED: PeerError = {
-  code: 'UNDELIVERED',
-  message: 'A message of yours has disappeared before any other device confirmed that it had it.',
-  fatal: false,
-};
-
 export interface ExpiriesDeps extends GroupParts {
   readonly files: Pick<FileSharing, 'removeExpired'>;
-  readonly handoffs: Pick<Handoffs, 'isOnlyHere'>;
   readonly healing: Pick<Healing, 'onErased'>;
   readonly voidErasures: Pick<VoidErasures, 'findPremature'>;
 }
@@ -62,10 +53,6 @@ export class Expiries implements MessageListener, StatusExtension {
   #isSweeping = false;
   /** The latest time that the wall clock has shown since it was last set back. */
   #latestTime = wallNow();
-  /** The messages that were not final when the store's opening erased them, until the first turn: that knows the mailbox's receipts. */
-  #expiredWhileClosed: readonly Message[] = [];
-  /** The user was told of an undelivered message, and none of theirs has become final since. */
-  #hasWarned = false;
 
   constructor(deps: ExpiriesDeps) {
     this.#deps = deps;
@@ -119,20 +106,13 @@ export class Expiries implements MessageListener, StatusExtension {
     return amends ? this.expiryOfMessage(readUuid(content, 0) ?? '') : null;
   }
 
-  apply({ author, body }: Message, { stage }: MessageArrival): void {
-    if (this.#hasWarned && stage === 'final') this.#hasWarned = author !== this.#deps.group.self;
+  apply({ body }: Message): void {
     this.#expect(dueTimeOf(body));
   }
 
   /** Call after the replay. The host's conversation outlasts a peer that is closed during a sleep, so it must learn what has expired since. */
   async start(): Promise<void> {
-    const { durable, expiredFrom } = this.#deps.store.stored;
-    if (durable !== null && expiredFrom !== undefined) {
-      this.#announce();
-      this.#expiredWhileClosed = uncommittedOnDisk(durable).filter(
-        ({ body }) => isExpiredForm(body) && (expiryOf(body) ?? 0) >= expiredFrom,
-      );
-    }
+    if (this.#deps.store.stored.expiredFrom !== undefined) this.#announce();
     await this.resume();
   }
 
@@ -143,8 +123,6 @@ export class Expiries implements MessageListener, StatusExtension {
 
   /** A clock that is set back may have erased records too early: in a sweep, at the store's opening, or as they arrived. */
   afterTurn(): void {
-    if (this.#expiredWhileClosed.length > 0) this.#warnIfUndelivered(this.#expiredWhileClosed);
-    this.#expiredWhileClosed = [];
     const now = wallNow();
     // The alarm is late after a sleep.
     if (now >= this.#next) this.#schedule();
@@ -157,18 +135,6 @@ export class Expiries implements MessageListener, StatusExtension {
   #announce(): void {
     this.#deps.lifecycle.emit({ kind: 'expired' });
     this.#deps.healing.onErased();
-  }
-
-  /** `uncommitted` are the expired records that are not final. */
-  #warnIfUndelivered(uncommitted: readonly Message[]): void {
-    const { group, handoffs, lifecycle } = this.#deps;
-    // A device that has an author's message has the earlier ones too.
-    const last = uncommitted.findLast(
-      ({ author, body }) => author === group.self && !isAmendment(body),
-    );
-    if (this.#hasWarned || last === undefined || !handoffs.isOnlyHere(last.id)) return;
-    this.#hasWarned = true;
-    lifecycle.emit({ kind: 'error', error: UNDELIVERED });
   }
 
   close(): void {
@@ -189,14 +155,12 @@ export class Expiries implements MessageListener, StatusExtension {
   }
 
   async #sweepIfDue(): Promise<void> {
-    const { detachedMessages, erasures, files, history, runner, store } = this.#deps;
+    const { detachedMessages, erasures, files, runner, store } = this.#deps;
     const now = wallNow();
     if (now < this.#next) return this.#schedule();
     [this.#isSweeping, this.#next, this.#sweptAt] = [true, Infinity, now];
     this.#latestTime = Math.max(this.#latestTime, now);
-    const { uncommitted = [] } = history.snapshot() ?? {};
     this.#announce();
-    this.#warnIfUndelivered(uncommitted.filter(({ body }) => dueTimeOf(body) <= now));
     files.removeExpired(now);
     const inMemory = await erasures.eraseExpired(detachedMessages.all(), now);
     // A peer that is open for reading only takes no turns.

@@ -64,12 +64,12 @@ export class Handoffs {
     );
   }
 
-  /** Whether the group has other people, and no other device has confirmed this pending message. A relay's copy does not count. */
-  isOnlyHere(id: MessageId): boolean {
-    const delivery = this.#deps.mailDeliveries().find(({ message }) => message === id);
+  /** Whether the group has other people, and no other device has confirmed this message. A relay's copy does not count. */
+  isOnlyHere(record: SentRecord): boolean {
+    const delivery = this.#deps.mailDeliveries().find(({ message }) => message === record.id);
     const isConfirmed =
       (delivery?.deliveredTo.length ?? 0) > 0 ||
-      this.holders(false).some((key) => this.isStoredBy(key, { id, seq: null }));
+      this.holders(false).some((key) => this.isStoredBy(key, record));
     return !isConfirmed && this.holders(true).length > 0;
   }
 

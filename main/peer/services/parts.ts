@@ -20,6 +20,7 @@ import type { RefusalHandler } from './refusal-handler.ts';
 import type { LogEvidence } from './log-evidence.ts';
 import type { VoidErasures } from './void-erasures.ts';
 import type { StorageReceipts } from './storage-receipts.ts';
+import type { UndeliveredNotice } from '../group/undelivered-notice.ts';
 import type { Expiries } from './expiries.ts';
 
 /** `GroupParts`, plus access control, file sharing, recent messages and diagnostics. Commands and features build on this layer. */
@@ -30,6 +31,7 @@ export interface ServiceParts extends GroupParts {
   readonly departureProof: DepartureProof;
   readonly diagnostics: Diagnostics;
   readonly expiries: Expiries;
+  readonly undeliveredNotice: UndeliveredNotice;
   readonly featureAnnouncer: FeatureAnnouncer;
   readonly files: FileSharing;
   readonly forkAnnouncements: ForkAnnouncements;

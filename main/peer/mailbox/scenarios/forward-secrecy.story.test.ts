@@ -295,3 +295,23 @@ test('a key is replaced also if no relay has served the letter for it', async ()
   await reader.close();
   expect(keyOf().isUsed).toBe(true);
 });
+
+test.each([
+  ['while her app runs', false, false, ['UNDELIVERED']],
+  ['while it is closed', true, false, ['UNDELIVERED']],
+  ['while it is closed, after its receipt was posted', true, true, []],
+])(
+  'the sole voter learns whether a message has expired undelivered %s',
+  async (_, isClosed, isRead, codes) => {
+    const world = await World.create();
+    const [ada, ben] = await world.pairByMail();
+    const peer = await ada.startAndRead();
+    valueOf(await peer.expiries.setLifetime({ seconds: 300 }));
+    valueOf(await peer.messages.sendText({ text: 'soon gone' }));
+    if (isClosed) await quit(peer);
+    if (isRead) await visit(ben);
+    await advance(310_000);
+    if (isClosed) await visit(ada);
+    expect(ada.events.flatMap((event) => event.error?.code ?? [])).toEqual(codes);
+  },
+);
