@@ -116,7 +116,7 @@ export function assembleMail(
   context: MailContext,
   { closed, joiner, onInboxFull, wake }: MailPartsOwner,
 ): MailParts {
-  const { identity, network, readReceipts } = deps;
+  const { identity, readReceipts } = deps;
   const { onChange, relays, pushSender, mailStore, topology } = context;
   const keys = mailIdentityOf(identity);
   const sealer = new Sealer(keys);
@@ -182,13 +182,7 @@ export function assembleMail(
   });
 
   const admission = assembleAdmission(common, context, pushSubscriptions);
-
-  // WebRTC contacts STUN servers, also in a group whose mail is on a club server.
-  const webRtc = consentOf(deps.options) === 'given' ? network.webRtc : null;
-  const signalling =
-    webRtc &&
-    new MailSignalling({ directory: directoryOf(common), keys, relays, sealer }, webRtc.role);
-  webRtc?.slot.plug(signalling);
+  const signalling = plugSignalling(common);
 
   const inbox = new MailInbox({
     ...common,
@@ -217,6 +211,17 @@ export function assembleMail(
     pushSubscriptions,
     signalling,
   };
+}
+
+function plugSignalling(common: CommonDeps): MailSignalling | null {
+  const { keys, network, options, relays, sealer } = common;
+  // WebRTC contacts STUN servers, also in a group whose mail is on a club server.
+  const webRtc = consentOf(options) === 'given' ? network.webRtc : null;
+  const signalling =
+    webRtc &&
+    new MailSignalling({ directory: directoryOf(common), keys, relays, sealer }, webRtc.role);
+  webRtc?.slot.plug(signalling);
+  return signalling;
 }
 
 function assembleAdmission(
