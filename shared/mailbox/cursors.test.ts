@@ -82,6 +82,13 @@ test('an invite’s tag is swept again only after a complete read', () => {
   expect(start(second.stored(), NOW + 5 * HOUR).unread.tag).toEqual([[0, Infinity]]);
 });
 
+test('a read that was cut still finds a welcome from a clock that is behind', () => {
+  const joining = { invites: [], welcome: 'invite' };
+  const first = start(freshState(0), NOW, joining);
+  first.cursors.trackRead('r', 'invite', [0, Infinity], NOW * 1_000);
+  expect(asks(start(first.stored(), NOW + 60, joining).unread.tag, NOW - 72 * HOUR)).toBe(true);
+});
+
 test('after a fork, the mail since its first letter is read again', () => {
   const first = start();
   for (const hours of [1, 10, 20]) first.serve(NOW - hours * HOUR);

@@ -155,6 +155,8 @@ export class Cursors {
 
   /** The relay has served all events of an author or a tag within this range. */
   trackRead(relay: string, key: string, [since, until]: TimeRange, wall: number): void {
+    // A welcome may still be posted with any timestamp.
+    if (key === this.#watch.welcome) return;
     this.#update(relay, key, ({ read, recent }) => {
       const last = this.#watch.authors.includes(key) ? (recent.at(-1) ?? -1) : lateSince(wall) - 1;
       return { read: withRange(read, [since, Math.min(until, last)]) };
@@ -164,7 +166,7 @@ export class Cursors {
   /** The relay has served all events that it had stored at the time `at`, and serves the later ones as they come. */
   synced(relay: string, at: number): void {
     const reading = this.#reading(relay);
-    const { authors, tags, welcome } = this.#watch;
+    const { authors, tags } = this.#watch;
     Object.assign(reading, { at, isUnfinished: false, isSynced: true });
     const watched = new Set([...authors, ...tags].map(keyPrefix));
     for (const key of reading.byKey.keys()) if (!watched.has(key)) reading.byKey.delete(key);
@@ -174,8 +176,7 @@ export class Cursors {
         read: [],
         held: held?.filter((second) => second >= lateSince(at)),
       }));
-    for (const key of [...authors, ...tags])
-      if (key !== welcome) this.trackRead(relay, key, [0, Infinity], at);
+    for (const key of [...authors, ...tags]) this.trackRead(relay, key, [0, Infinity], at);
   }
 
   isSynced(relay: string): boolean {
