@@ -8,10 +8,16 @@ const SCHEDULES = 1_000;
 
 /** The seeds that last killed the mutants that are slow to find. Their search starts there. */
 const FIRST_SEEDS = {
-  'requests-are-never-swept': 209,
-  'requests-bring-no-welcome': 142,
-  'letters-of-the-removed-count': 456,
+  'requests-are-never-swept': 349,
+  'requests-bring-no-welcome': 20,
+  'letters-of-the-removed-count': 380,
+  'events-follow-the-clock-back': 33,
+  'every-sender-is-known': 37,
+  'keys-are-erased-when-replaced': 34,
 };
+
+/** The mutants that a certain property must kill. */
+const PROPERTIES = { 'keys-are-erased-when-replaced': 'away', 'keys-are-never-erased': 'thief' };
 
 async function firstFailure(edits, firstSeed = 1, count = SCHEDULES) {
   const { runMailSchedule } = await loadEdited(
@@ -36,6 +42,7 @@ test.for(sampleOf(Object.entries(MAIL_MUTANTS), 4))(
   'the simulation kills %s',
   async ([name, edit]) => {
     // A checker's verdict, and no crash of the edited code.
-    expect(await firstFailure([edit], FIRST_SEEDS[name])).toMatch(/^[a-z-]+: /);
+    const verdict = new RegExp(`^${PROPERTIES[name] ?? '[a-z-]+'}: `);
+    expect(await firstFailure([edit], FIRST_SEEDS[name])).toMatch(verdict);
   },
 );

@@ -3,17 +3,18 @@ import { runMailSchedule } from '../../shared/sim/mail/schedule.ts';
 import { scheduleRange } from './schedule-range.ts';
 
 const { count, first } = scheduleRange('mail.ts', 1_000);
-const totals = { failed: 0, records: 0, claims: 0 };
+const totals = new Map<string, number>();
+let failed = 0;
 for (let seed = first; seed < first + count; seed++) {
-  const { claims, failure, records } = runMailSchedule(seed);
+  const { counts, failure, records } = runMailSchedule(seed);
   if (failure !== null) process.stderr.write(`seed ${seed}: ${failure}\n`);
-  totals.failed += Number(failure !== null);
-  totals.records += records;
-  totals.claims += claims;
+  failed += Number(failure !== null);
+  for (const [name, sum] of Object.entries({ records, ...counts }))
+    totals.set(name, (totals.get(name) ?? 0) + sum);
 }
 const { system, user } = process.cpuUsage();
 process.stdout.write(
-  `${count} schedules in ${Math.round((user + system) / 1e6)} s of CPU, ${totals.failed} failed: ` +
-    `${totals.records} records, ${totals.claims} claims held against a visit\n`,
+  `${count} schedules in ${Math.round((user + system) / 1e6)} s of CPU, ${failed} failed: ` +
+    `${[...totals].map(([name, sum]) => `${sum} ${name}`).join(', ')}\n`,
 );
-process.exitCode = Number(totals.failed > 0);
+process.exitCode = Number(failed > 0);

@@ -146,7 +146,9 @@ export function recordsIn({
 }
 
 /** Whether a letter has no record, and no key that opens one. Only such a letter may be sealed for lasting keys. */
-export function isBare(letter: Letter): boolean {
+export function isBare(
+  letter: Pick<Letter, 'blobs' | 'holes' | 'messages' | 'segment' | 'welcome'>,
+): boolean {
   const { blobs, holes, welcome } = letter;
   const { answer = null, confirmation = null, deletions = [] } = holes ?? {};
   const parts = [welcome, blobs?.pointer ?? null, answer, confirmation];

@@ -72,4 +72,14 @@ export const MAIL_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     find: 'this.#trackStored(believed, events, this.#contentsOf(believed, commit));',
     replace: '',
   },
+  'keys-are-erased-when-replaced': {
+    file: '../mailbox/key-schedule.ts',
+    find: 'due >= replacedAt + OVERLAP_MS_MIN ? due : replacedAt + LIFETIME_MS',
+    replace: 'replacedAt',
+  },
+  'keys-are-never-erased': {
+    file: '../mailbox/key-schedule.ts',
+    find: 'if (replacedAt === null) return Infinity;',
+    replace: 'return Infinity;',
+  },
 };

@@ -12,6 +12,10 @@ export interface SimEvent extends StoredEvent {
   /** When the event was posted, in simulated time, without the author's clock skew. */
   readonly postedAt: number;
   readonly sealedFor: readonly PeerKey[];
+  /** The keys that open it: one for each device of `sealedFor`. */
+  readonly boxes: readonly string[];
+  /** The weekly key that it announces. */
+  readonly senderBox: string;
   /** Null for a join request. */
   readonly letter: LetterSummary | null;
 }

@@ -2,10 +2,13 @@
 import type { MailDeviceInfo } from '../../mailbox/state.ts';
 import type { PeerInfo, MessageId, PeerKey, Seq } from '../../model.ts';
 import type { Entry, Message } from '../../protocol/types.ts';
+import { dueTimeOf, expiredForm } from '../../record/expiry.ts';
 import { REMOVAL } from '../../record/record-types.ts';
 
+const DIGEST = new Uint8Array(32);
+
 export class SimReplica {
-  readonly log: Entry[] = [];
+  log: Entry[] = [];
   /** In author order. */
   pending: Message[] = [];
   detached: Message[] = [];
@@ -22,6 +25,39 @@ export class SimReplica {
 
   has(id: MessageId): boolean {
     return this.#held.has(id);
+  }
+
+  /** Whether it has the record and all its predecessors. */
+  hasAttached(id: MessageId): boolean {
+    return this.#attached.has(id);
+  }
+
+  /** The record that the author's next one follows. */
+  lastOf(author: PeerKey): MessageId | null {
+    return [...this.log, ...this.pending].findLast((one) => one.author === author)?.id ?? null;
+  }
+
+  copy(): SimReplica {
+    const copy = new SimReplica(this.#subjects);
+    [copy.log, copy.pending, copy.detached] = [
+      [...this.log],
+      [...this.pending],
+      [...this.detached],
+    ];
+    for (const [key, device] of this.devices) copy.devices.set(key, device);
+    for (const key of this.removed) copy.removed.add(key);
+    for (const id of this.#held) copy.#held.add(id);
+    for (const id of this.#attached) copy.#attached.add(id);
+    return copy;
+  }
+
+  /** Replaces the records that are due with their tombstones. */
+  expire(wall: number): void {
+    const erased = <M extends Message>(one: M): M =>
+      dueTimeOf(one.body) <= wall ? { ...one, body: expiredForm(() => DIGEST, one.body) } : one;
+    this.log = this.log.map(erased);
+    this.pending = this.pending.map(erased);
+    this.detached = this.detached.map(erased);
   }
 
   add(messages: readonly Message[]): void {

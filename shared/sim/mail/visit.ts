@@ -1,8 +1,7 @@
 /**
- * One online session of a simulated device. Like `RunningMailbox`, it drives the mailbox's state machine, but without encryption and
- * signatures.
+ * One online session of a simulated device. Like `RunningMailbox`, it drives the mailbox's state machine, but without cryptography.
  */
-import { recordsIn } from '../../mailbox/letter.ts';
+import { isBare, recordsIn } from '../../mailbox/letter.ts';
 import {
   type DeliveryStatus,
   type LetterSummary,
@@ -13,10 +12,11 @@ import type { PlannerDecision, PostJob, RelayAvailability } from '../../mailbox/
 import { ackRangesOf, withRepeats } from '../../mailbox/select-records.ts';
 import type { MailGroup } from '../../mailbox/state.ts';
 import type { PeerInfo, PeerKey, Seq } from '../../model.ts';
-import { type Entry, messageOf, POSITION_ZERO } from '../../protocol/types.ts';
+import { type Entry, type Message, messageOf, POSITION_ZERO } from '../../protocol/types.ts';
 import { shortKeyOf } from '../../short-key.ts';
-import { MAILBOX, MAILBOX_KEY, REMOVAL } from '../../record/record-types.ts';
-import { isControlRecord } from '../../record/record.ts';
+import { isPremature } from '../../record/expiry.ts';
+import { hasTrait, MAILBOX, MAILBOX_KEY, REMOVAL } from '../../record/record-types.ts';
+import { isControlRecord, recordTypeOf } from '../../record/record.ts';
 import { must } from '../../util/assert.ts';
 import { DAY_MS, type Now } from '../../util/durations.ts';
 import { TokenBucket } from '../../util/token-bucket.ts';
@@ -82,15 +82,24 @@ export class Visit {
     return [...this.#usedRelays].every((url) => this.machine.cursors.isSynced(url));
   }
 
-  write(type: number, subject?: PeerInfo): void {
-    const record = this.#world.write(this.device, type, subject);
+  write(type: number, subject?: PeerInfo, lifetimeMs?: number): void {
+    const record = this.#world.write(this.device, type, subject, lifetimeMs);
+    this.#trackContent([record]);
     if (type === MAILBOX) this.#world.replaceRelays(record);
     this.machine.deliveries.trackDurable(record);
     this.#commitAndReportGroup();
   }
 
+  /** As in `MailStore.trackTurn`: a letter with these records may be sealed for the newest key. */
+  #trackContent(records: readonly Message[]): void {
+    const { keys } = this.device;
+    if (records.some(({ body }) => !hasTrait(recordTypeOf(body), 'bookkeeping')))
+      keys.mark(keys.current.box, 'isUsed');
+  }
+
   #commitAndReportGroup(): void {
     const { member, replica } = this.device;
+    replica.expire(this.now.wall);
     for (const message of this.#world.hasVoter && member.id === 1 ? replica.pending : [])
       this.#commit({
         ...message,
@@ -142,6 +151,7 @@ export class Visit {
 
   #commit(entry: Entry): void {
     this.device.replica.commit(entry);
+    this.#trackContent([entry]);
     this.machine.deliveries.trackCommitted(entry);
   }
 
@@ -161,6 +171,14 @@ export class Visit {
     device.held = device.held.filter((event) => (event.tag !== null && !isRead) || isAhead(event));
     cursors.store(cursors.snapshot());
     for (const { relay } of this.links) this.#check(relay);
+    if (!this.isMember) return;
+    // As in `LetterSealer.keepSchedule`.
+    if (device.keys.current.isUsed) this.#replaceKeyIfOld();
+    device.keys.eraseDue(this.now.wall, isRead ? this.now.wall : 0);
+  }
+
+  #replaceKeyIfOld(): void {
+    this.device.keys.replaceIfOld(this.now.wall, () => this.#world.nextId());
   }
 
   get #hasGap(): boolean {
@@ -235,8 +253,7 @@ export class Visit {
     this.device.held = [...new Set([...this.device.held, ...inbox])];
     const isOwnWelcome = ({ tag }: SimEvent): boolean => tag === welcomeTagOf(member.key);
     const opened = inbox.filter(
-      (event) =>
-        event.sealedFor.includes(member.key) && (event.tag === null || isOwnWelcome(event)),
+      (event) => this.#open(event) && (event.tag === null || isOwnWelcome(event)),
     );
     // As in `LetterApplier`, the removals of a batch come first.
     const removed = opened
@@ -251,6 +268,7 @@ export class Visit {
       .flatMap(({ letter }) => recordsIn(letter))
       .filter(({ id }) => !replica.has(id));
     for (const { letter } of letters) this.#store(letter);
+    this.#trackContent(fresh);
     this.#commitAndReportGroup();
     for (const { id, letter } of letters) this.machine.onLetter(letter, [id], Infinity, this.now);
     if (fresh.length > 0) this.machine.requireReceipt('due');
@@ -259,9 +277,44 @@ export class Visit {
     return inbox.length > 0;
   }
 
+  /** As in `MailInbox`: learns the sender's weekly key, and returns whether this device can open the event. */
+  #open(event: SimEvent): boolean {
+    const { author, createdAt, letter, sealedFor, tag } = event;
+    const { keys, member, refused, replica } = this.device;
+    if (letter === null) return false;
+    const opener = keys.openerOf(event);
+    const sender = author === member.key ? undefined : replica.devices.get(author);
+    const announces = tag === null || (opener !== undefined && !this.isMember);
+    if (announces && keys.learnFrom(event) && sender !== undefined)
+      this.machine.onOutdatedKey(sender);
+    if (opener !== undefined) {
+      if (!isBare(letter)) keys.mark(opener, 'isUsed');
+      return true;
+    }
+    if (sealedFor.includes(member.key)) {
+      this.#world.counts.unreadable++;
+      for (const { id } of recordsIn(letter)) refused.add(id);
+    }
+    const publishedAt = replica.devices.get(member.key)?.publishedAt ?? Infinity;
+    if (tag === null && sender !== undefined && createdAt > Math.max(publishedAt, keys.leftOutAt)) {
+      keys.leftOutAt = createdAt;
+      this.machine.requireReceipt('refill');
+    }
+    return false;
+  }
+
   #store(letter: LetterSummary): void {
-    const { replica } = this.device;
-    replica.add(recordsIn(letter).map(messageOf));
+    const { refused, replica } = this.device;
+    // As in `GroupState.isWithheld`. A final entry is taken in any form.
+    const withheld = letter.messages.filter(
+      ({ author, body }) => author !== letter.sender.key && isPremature(body, this.now.wall),
+    );
+    for (const { id } of withheld) refused.add(id);
+    replica.add(
+      recordsIn(letter)
+        .filter((one) => !withheld.includes(one))
+        .map(messageOf),
+    );
     for (const entry of letter.segment?.entries ?? [])
       if (entry.seq > replica.log.length) this.#entriesAwaitingCommit.set(entry.seq, entry);
     for (let next; (next = this.#entriesAwaitingCommit.get(replica.log.length + 1));) {
@@ -283,7 +336,7 @@ export class Visit {
         this.write(MAILBOX_KEY, subject);
     } else if (subject.key === member.key) {
       // This device's own welcome was already applied as a letter.
-    } else if (event.sealedFor.includes(member.key)) {
+    } else if (this.device.keys.openerOf(event) !== undefined) {
       this.machine.onOthersWelcome(event.letter, [event.id], this.now);
     } else {
       this.machine.onSealedWelcome(subject.key, event.id);
@@ -300,7 +353,7 @@ export class Visit {
     if (!this.isMember) {
       const targets = ready(this.machine.group.relays);
       if (Math.abs(wall - this.device.requestedAt) < 2 * DAY_MS) return Infinity;
-      const { storedAt } = this.#post(targets, { tag: INVITE_TAG, sealedFor: [], letter: null });
+      const { storedAt } = this.#post(targets, INVITE_TAG, null);
       if (storedAt.length > 0) this.device.requestedAt = wall;
       return Infinity;
     }
@@ -308,14 +361,14 @@ export class Visit {
     if (job.kind === 'wait') return job.until;
     const targets = ready(job.relays);
     if (targets.length === 0) return this.links.length === 0 ? Infinity : monotonic + 6_000;
+    const { keys } = this.device;
+    const isForAll = job.task !== 'welcome' && job.task !== 'copy';
+    if (isForAll) this.#replaceKeyIfOld();
     const letter = this.#compose(job);
     const tag = job.kind === 'welcome' ? welcomeTagOf(job.device.member.key) : null;
-    const event = this.#post(targets, {
-      tag,
-      sealedFor: [...this.device.replica.devices.keys()],
-      letter,
-    });
+    const event = this.#post(targets, tag, letter);
     const isStored = this.machine.finish(job, letter, [event], this.now);
+    if (isStored && isForAll) keys.mark(keys.current.box, 'isAnnounced');
     return isStored ? monotonic : monotonic + 1_000;
   }
 
@@ -345,6 +398,7 @@ export class Visit {
       canWelcome: true,
       claimUrgency: 'none',
       hasBlobNews: false,
+      owesKey: !this.device.keys.current.isAnnounced,
       readTo: 0,
     });
     let step = planning.next([]);
@@ -380,16 +434,36 @@ export class Visit {
     };
   }
 
+  /** As in `LetterSealer.prepare`. */
+  #seal(letter: LetterSummary | null): Pick<SimEvent, 'boxes' | 'sealedFor' | 'senderBox'> {
+    const { keys, replica } = this.device;
+    const senderBox = keys.current.box;
+    const sealedFor = letter === null ? [] : [...replica.devices.keys()];
+    if (letter === null || isBare(letter)) return { sealedFor, senderBox, boxes: sealedFor };
+    keys.mark(senderBox, 'isUsed');
+    keys.sealedAt = this.now.wall;
+    return { sealedFor, senderBox, boxes: sealedFor.map((key) => keys.weeklyKeyOf(key)) };
+  }
+
   /** Posts an event like the real relay pool: to two relays, trying one more for each that rejects it. */
   #post(
     targets: readonly SimRelay[],
-    part: Pick<SimEvent, 'letter' | 'sealedFor' | 'tag'>,
+    tag: string | null,
+    letter: LetterSummary | null,
   ): PostedEvent {
     const world = this.#world;
     const author = this.device.member.key;
     const id = world.nextId();
     const createdAt = this.machine.nextEventTime(this.now.wall);
-    const event = { ...part, id, author, createdAt, postedAt: world.time };
+    const event = {
+      ...this.#seal(letter),
+      tag,
+      letter,
+      id,
+      author,
+      createdAt,
+      postedAt: world.time,
+    };
     const first = world.random.below(Math.max(1, targets.length));
     const storedAt: string[] = [];
     this.#seen.add(id);
@@ -402,7 +476,10 @@ export class Visit {
       // Model the backoff after a refusal by emptying the token bucket.
       else tokens.drain(tokens.left(world.time));
     }
-    if (storedAt.length > 0) this.machine.onStored(createdAt);
+    if (storedAt.length > 0) {
+      this.machine.onStored(createdAt);
+      world.trackStored(event);
+    }
     return { id, createdAt, storedAt };
   }
 }

@@ -1,26 +1,46 @@
 /** The shared state of one run of the mail simulation: the relays, the devices, and the true time, without any clock skew. */
+import { recordsIn } from '../../mailbox/letter.ts';
 import { freshState, type MailState, RETENTION_MS } from '../../mailbox/state.ts';
 import type { PeerInfo, MessageId, PeerKey } from '../../model.ts';
 import type { Message } from '../../protocol/types.ts';
+import { isExpiredForm } from '../../record/expiry.ts';
+import { encodeRecord } from '../../record/record.ts';
 import { Random } from '../../util/random.ts';
+import { KeyChecker } from './key-checker.ts';
+import { firstBoxOf, SimKeyring } from './keyring.ts';
 import { type SimEvent, SimRelay } from './relays.ts';
 import { SimReplica } from './replica.ts';
 
-export interface SimDevice {
+const NO_BYTES = new Uint8Array(0);
+const NO_PROOF = { leafIndex: 0, path: NO_BYTES, signature: NO_BYTES };
+
+/** What a device stores. A restore replaces it with an old copy. */
+export interface SimFolder {
+  replica: SimReplica;
+  state: MailState;
+  keys: SimKeyring;
+  /** See `HeldEvents`. */
+  held: readonly SimEvent[];
+}
+
+export function copyOf({ held, keys, replica, state }: SimFolder): SimFolder {
+  const saved = JSON.parse(JSON.stringify(state)) as MailState;
+  return { replica: replica.copy(), state: saved, keys: keys.copy(), held };
+}
+
+export interface SimDevice extends SimFolder {
   readonly member: PeerInfo;
-  readonly replica: SimReplica;
-  readonly state: MailState;
+  readonly keyChecker: KeyChecker;
   /** The device's clock skew: its clock minus the true time. */
   offsetMs: number;
-  last: MessageId | null;
   /** When the device last asked to join, on its own clock. */
   requestedAt: number;
   /** The true time at which it was invited, and the relays in its link. */
   readonly link: { readonly madeAt: number; readonly relays: readonly string[] };
   /** The records that another device has reported as stored on the relays for this one. */
   readonly promised: Set<MessageId>;
-  /** See `HeldEvents`. */
-  held: readonly SimEvent[];
+  /** The records that reached it for an erased key, or as premature tombstones. */
+  readonly refused: Set<MessageId>;
 }
 
 /** The first device's choice of relays. */
@@ -42,6 +62,10 @@ export class MailWorld {
   /** Whether the first device assigns sequence numbers. Otherwise all records stay pending, as in a group of phones. */
   readonly hasVoter: boolean;
   readonly hasWrongClocks: boolean;
+  /** By key: the true time of the first letter with records that it opens. */
+  readonly firstUses = new Map<string, number>();
+  /** How often the run has reached these cases. */
+  readonly counts = { claims: 0, restores: 0, thefts: 0, tombstones: 0, unreadable: 0 };
   time = 1_800_000_000_000;
   #serial = 0;
 
@@ -82,26 +106,39 @@ export class MailWorld {
       replica: new SimReplica(this.subjects),
       state: freshState(this.time),
       offsetMs: 0,
-      last: null,
+      keys: new SimKeyring(member.key, this.time),
+      keyChecker: new KeyChecker(firstBoxOf(member.key)),
       requestedAt: 0,
       link: { madeAt: this.time, relays: this.#newestRelays },
       held: [],
       promised: new Set(),
+      refused: new Set(),
     };
     this.devices.push(device);
     return device;
   }
 
-  write(device: SimDevice, type: number, subject?: PeerInfo): Message {
+  write(device: SimDevice, type: number, subject?: PeerInfo, lifetimeMs = 0): Message {
     const id = this.nextId();
     const author = device.member.key;
     const sentAt = this.time + device.offsetMs;
-    const message = { id, author, after: device.last, sentAt, body: Uint8Array.of(type) };
+    const expiring = { type, salt: NO_BYTES, content: NO_BYTES, expiresAt: sentAt + lifetimeMs };
+    const body = lifetimeMs === 0 ? Uint8Array.of(type) : encodeRecord(expiring, NO_PROOF);
+    const message = { id, author, after: device.replica.lastOf(author), sentAt, body };
     if (subject !== undefined) this.subjects.set(id, subject);
-    device.last = id;
     device.replica.add([message]);
     this.records.push(message);
     return message;
+  }
+
+  /** A relay has stored the event, and may record it for ever. */
+  trackStored(event: SimEvent): void {
+    const records = event.letter === null ? [] : recordsIn(event.letter);
+    for (const box of records.length > 0 ? event.boxes : [])
+      if (!this.firstUses.has(box)) this.firstUses.set(box, this.time);
+    this.counts.tombstones += records.filter(({ body }) => isExpiredForm(body)).length;
+    for (const { keyChecker, member } of this.devices)
+      keyChecker.onStored(event, member.key === event.author);
   }
 
   advance(ms: number): void {
