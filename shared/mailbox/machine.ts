@@ -302,8 +302,9 @@ export class MailMachine {
       ? state.clock
       : Math.min(sentAt, state.clock) - LETTER_MISSED_AFTER_MS;
     progress.missedUpTo = Math.max(progress.missedUpTo, missedUpTo);
-    const ownRange = ackRanges.find(({ author }) => author === this.#group.self);
-    this.deliveries.applyReceipt(sender.key, commit, ownRange ?? null);
+    const ownRanges = ackRanges.filter(({ author }) => author === this.#group.self);
+    for (const range of [null, ...ownRanges])
+      this.deliveries.applyReceipt(sender.key, commit, range);
     // A letter without records is not acknowledged, or receipts would answer each other forever.
     if (recordsIn(letter).length > 0) {
       // Don't acknowledge a refill request while this device also awaits expired mail: each receipt would trigger the same retransmission
