@@ -10,6 +10,7 @@ import { assertNever, must } from '../../shared/util/assert.ts';
 import type { Result } from '../../shared/util/result.ts';
 import type { Club, Device } from './club.ts';
 import type { CopyEvent, RelayEvent, ServerEvent } from './events.ts';
+import { drive } from '../host/clock.ts';
 import { replaceFolder } from '../host/folders.ts';
 import { hasUdp, moveTo, newHome, OFFICE } from '../host/networks.ts';
 import { relayAt, RELAYS, SERVER_RELAY } from './services.ts';
@@ -23,7 +24,7 @@ export async function applyToFolder(
   const backup = { root: device.folder, file: `${device.folder}.backup`, words: WORDS };
   if (kind === 'copy-folder' || kind === 'back-up') club.restores.trackBackup(device, club.active);
   if (kind === 'copy-folder') return replaceFolder(copy, device.folder);
-  if (kind === 'back-up') return expectDone(await writeBackupFile(backup));
+  if (kind === 'back-up') return expectDone(await drive(writeBackupFile(backup)));
   if (kind === 'restore-folder') replaceFolder(device.folder, copy);
   else {
     rmSync(device.folder, { recursive: true });

@@ -151,10 +151,7 @@ export class Server {
   /** As `lockstep backup` does, whether the server runs or not. */
   async backUp(): Promise<void> {
     rmSync(`${this.folder}.backup`, { recursive: true, force: true });
-    await copyGroup(this.folder, `${this.folder}.backup`, async () => {
-      const pin = await drive(pinDatabase(this.folder));
-      return pin && { ...pin, release: () => drive(pin.release()) };
-    });
+    await drive(copyGroup(this.folder, `${this.folder}.backup`, () => pinDatabase(this.folder)));
     const { events } = relayAt(SERVER_RELAY);
     const saved = { events: [...events], blobs: [...blobs] };
     this.#restoreStores = () => {
