@@ -2,12 +2,11 @@
  * Conversation behaviour that needs real layout: scrolling, selection, folding and text direction. The tests share one
  * window, whose peer is the only voter, and some continue from the previous one.
  */
-import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
 import { has } from '../../main/platform/testing/needs.ts';
 import type { Locator } from '@playwright/test';
 import { t } from '../../shared/i18n/texts.ts';
+import { filesWith } from '../files-with.ts';
 import type { AppDriver } from './electron-app.ts';
 import { launcher } from './launcher-per-file.ts';
 import { ANY, like } from './text-patterns.ts';
@@ -221,21 +220,12 @@ test('a long message expands from its start, and stays visible when collapsed', 
   expect(later).toBe(landed);
 });
 
-/** Files below a folder that have this text somewhere. */
-function filesWith(folder: string, text: string): readonly string[] {
-  return readdirSync(folder, { recursive: true, withFileTypes: true })
-    .filter((entry) => entry.isFile())
-    .map((entry) => join(entry.parentPath, entry.name))
-    .filter((file) => readFileSync(file).includes(text));
-}
-
 test('deleting a message asks once and erases its text, also after a reload', async () => {
   await beginAnew();
   await app.say('a slip of the tongue');
   await app.say('what stays');
   await expect.poll(async () => (await app.messages('final')).length).toBe(2);
   const slip = app.page.getByRole('article').filter({ hasText: 'a slip of the tongue' });
-  // A temporary file may be renamed between the listing and the read.
   await expect.poll(() => filesWith(app.data, 'a slip of the tongue')).not.toEqual([]);
   await slip.hover();
   await slip.getByRole('button', { name: t.message.moreActions }).click();

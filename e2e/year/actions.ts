@@ -84,6 +84,8 @@ function perform(visit: Visit, action: Action): Promise<void> {
       return writeMuch(visit);
     case 'delete':
       return deleteText(visit);
+    case 'set-timer':
+      return setTimer(visit, action.days);
     case 'go-on':
       return goOn(visit);
     case 'send-file':
@@ -181,7 +183,9 @@ async function devicesAt(app: App): Promise<DevicesView> {
 }
 
 function newText({ club, device }: Visit): string {
-  const text = `text ${club.texts.length + 1} from ${device.name}`;
+  const lifetime = device.screen?.status?.lifetime;
+  // The checkers search files for a timed text, so it must not be part of a chat's or the committee's text.
+  const text = `${lifetime === undefined ? '' : 'timed '}text ${club.texts.length + 1} from ${device.name}`;
   const settled = club.active.filter(({ stage }) => stage === 'settled');
   const dueAt = new Set(device.stage === 'settled' && club.isMailReliable ? settled : []);
   device.owner.wroteAt = Date.now();
@@ -192,6 +196,7 @@ function newText({ club, device }: Visit): string {
     secretFrom: excludedAt(club, device),
     wasSent: false,
     at: Date.now(),
+    expiresAt: Date.now() + (lifetime ?? Infinity) * 1_000,
     mayBeLost: false,
     deletion: null,
   });
@@ -269,6 +274,11 @@ async function writeMuch({ app, club, device }: Visit): Promise<void> {
 
 async function sayYes({ app, device }: Visit): Promise<void> {
   accepted(await app.ask('setReach', { group: groupOf(device), isAnywhere: true }));
+}
+
+async function setTimer({ app, club, device }: Visit, days: number): Promise<void> {
+  club.lifetime = (days * DAY_MS) / 1_000;
+  accepted(await app.ask('setLifetime', { group: groupOf(device), seconds: club.lifetime }));
 }
 
 async function goOn({ app, club, device }: Visit): Promise<void> {

@@ -1,4 +1,5 @@
 /** The checkers. Each yields its violations; people.ts counts the taps. */
+import { relative } from 'node:path';
 import type { ChatState } from '../../renderer/store/chat-state.ts';
 import { deliveryOf } from '../../renderer/store/conversation/delivery.ts';
 import { readersOf } from '../../renderer/store/conversation/holders.ts';
@@ -8,11 +9,15 @@ import type { PersonKey } from '../../shared/model.ts';
 import { hasTypedIds } from '../../shared/names.ts';
 import { personsOf } from '../../shared/persons.ts';
 import { seatedIn, waitingListOf } from '../../shared/view/seats.ts';
+import { filesWith } from '../files-with.ts';
 import type { Club, Device } from './club.ts';
 import { showsRemoval, warningsOf } from './people.ts';
 import { linesOf, namesOf, rowsOf, seatsOf, statusLineOf, textsOf } from './screen.ts';
 
 type Violations = Generator<string, void>;
+
+/** An open app has this long after an expiry to clear its screen and its files. */
+const ERASURE_MS = 10_000;
 
 /** What must hold whenever a window is open. Also tracks the numbers and ticks that it shows. */
 export function* checkAlways(club: Club, device: Device): Violations {
@@ -31,6 +36,25 @@ export function* checkAlways(club: Club, device: Device): Violations {
   }
   yield* checkTicks(club, device, screen);
   yield* checkNothingReturns(device, screen);
+  for (const text of overdueTexts(club))
+    if (JSON.stringify(screen).includes(text)) yield `timer: ${name} still shows “${text}”`;
+}
+
+/** By the clock of the open devices. */
+function overdueTexts({ texts }: Club): readonly string[] {
+  return texts.flatMap(({ expiresAt, text }) => (expiresAt + ERASURE_MS <= Date.now() ? text : []));
+}
+
+function hasExpired({ texts }: Club, text: string): boolean {
+  return texts.some((written) => written.text === text && written.expiresAt <= Date.now());
+}
+
+/** A sent file's content is its caption, so the search finds that too. */
+function* checkErased(club: Club, { folder, name }: Device): Violations {
+  const overdue = overdueTexts(club);
+  if (overdue.length === 0) return;
+  for (const file of filesWith(folder, ...overdue))
+    yield `timer: ${name} has an expired text in ${relative(folder, file)}`;
 }
 
 function* checkNothingReturns({ name, shownAsGone }: Device, screen: ChatState): Violations {
@@ -69,6 +93,7 @@ function* checkTicks(club: Club, { name, owner }: Device, screen: ChatState): Vi
 /** What must hold at the end of a visit. */
 export function* checkVisit(club: Club, device: Device): Violations {
   const { name, owner, screen, seen } = device;
+  yield* checkErased(club, device);
   if (!club.isMailReliable) return;
   const isTold = showsRemoval(screen) || (owner.isLockedOut === true && screen === null);
   if (owner.standing === 'removed' && !isTold) yield `removal: ${name} is not told`;
@@ -79,7 +104,12 @@ export function* checkVisit(club: Club, device: Device): Violations {
   if (fork !== undefined && device.stage === 'settled' && screen?.status?.groupId !== fork)
     yield `following: ${name} has not followed within a visit`;
   for (const { dueAt, from, text } of club.texts)
-    if (dueAt.delete(device) && !seen.has(text) && from.owner.standing !== 'removed')
+    if (
+      dueAt.delete(device) &&
+      !seen.has(text) &&
+      from.owner.standing !== 'removed' &&
+      !hasExpired(club, text)
+    )
       yield `withheld: ${name} lacks “${text}” after a visit`;
 }
 
@@ -103,6 +133,7 @@ export function* checkSettled(club: Club): Violations {
       yield `agreement: ${name} shows “${lines[at]}”, ${first.name} “${first.lines[at]}”`;
     for (const warning of warningsOf(screen)) yield `healthy: ${name} warns: ${warning}`;
     if (hasTypedIds(screen.status)) yield `mode: ${name} shows peer ids and elections`;
+    if ((screen.status.lifetime ?? 0) !== club.lifetime) yield `timer: ${name} shows the wrong one`;
     yield* checkPeople(club, name, screen);
     yield* checkEvent(club, name, screen);
     yield* checkTexts(club, device);
@@ -180,7 +211,7 @@ function* checkTexts(club: Club, device: Device): Violations {
     const count = shown.filter((content) => content.text === text).length;
     // A removal may overtake a text.
     const isOwed = from.owner.standing !== 'removed' && (wasSent || from.stage !== 'gone');
-    const least = isOwed && !mayBeLost && deletion === null ? 1 : 0;
+    const least = isOwed && !mayBeLost && deletion === null && !hasExpired(club, text) ? 1 : 0;
     const most = isOwed && deletion !== null && !club.mayBeVoid.has(deletion) ? 0 : 1;
     if (count < least || count > most) yield `texts: ${name} shows “${text}” ${count} times`;
   }
@@ -193,6 +224,6 @@ function* checkTexts(club: Club, device: Device): Violations {
   for (const { text, to } of club.directTexts)
     if (to.includes(device) && !seen.has(text)) yield `chats: ${name} lacks “${text}”`;
   for (const { text, to } of club.files)
-    if (to.includes(device) && !loaded.has(text))
+    if (to.includes(device) && !loaded.has(text) && !hasExpired(club, text))
       yield `files: ${name} lacks the file of “${text}”`;
 }

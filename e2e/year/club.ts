@@ -77,6 +77,8 @@ interface Text {
   wasSent: boolean;
   /** Milliseconds since 1970. */
   readonly at: number;
+  /** By its author's clock, and by the timer that the author's window showed; Infinity if it stays. */
+  readonly expiresAt: number;
   /** Its only copy may have gone with a restore. */
   mayBeLost: boolean;
   /** The record that deletes it. */
@@ -134,6 +136,8 @@ export class Club {
   readonly committee = new Set<Person>();
   /** The list is an event, which was last moved to this time; null if that move may be void. */
   eventStart: number | null = null;
+  /** The seconds after which new messages disappear; 0 if they stay. */
+  lifetime = 0;
   /** The records that were pending on a device when it was retired. */
   readonly mayBeVoid = new Set<MessageId>();
   vacancy: Vacancy | null = null;

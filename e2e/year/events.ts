@@ -8,6 +8,8 @@ export type Action = {
   readonly on: DeviceName;
   /** The devices that are open meanwhile. */
   readonly beside?: readonly DeviceName[];
+  /** The clocks of the open devices are this many days ahead during the visit, or behind. The relays keep the true time. */
+  readonly clockDays?: number;
 } &
   /** Starts the club, with the mailbox and an event with seats. If a server runs, joins it as the first admin. */
   (
@@ -16,6 +18,8 @@ export type Action = {
     | { readonly kind: 'set-picture'; readonly of: 'self' | 'group' }
     /** Deletes the newest plain text from this device, if there is one. */
     | { readonly kind: 'delete' }
+    /** An admin lets new messages disappear after so many days; 0 ends that. */
+    | { readonly kind: 'set-timer'; readonly days: number }
     /** Makes the club work from anywhere. */
     | { readonly kind: 'say-yes' }
     /** Writes more than a welcome can hold. */

@@ -7,6 +7,7 @@ import { writeBackupFile } from '../../main/backup/write-backup.ts';
 import { RETENTION_MS } from '../../shared/mailbox/state.ts';
 import { soleVoterOf } from '../../shared/succession.ts';
 import { assertNever, must } from '../../shared/util/assert.ts';
+import { DAY_MS } from '../../shared/util/durations.ts';
 import type { Result } from '../../shared/util/result.ts';
 import type { Club, Device } from './club.ts';
 import type { CopyEvent, RelayEvent, ServerEvent } from './events.ts';
@@ -79,6 +80,17 @@ export function applyToRelay(club: Club, { does, index }: RelayEvent): void {
 
 export function carry({ host }: Device, to: 'office' | 'home' | 'hotel'): void {
   moveTo(host, to === 'office' ? OFFICE : newHome(to === 'hotel' ? { blocksUdp: true } : {}));
+}
+
+/** Moves the wall clock of all open apps during `visit`, and keeps that of the relays true. */
+export async function withWrongClock(days: number, visit: () => Promise<void>): Promise<void> {
+  const trueNow = Date.now.bind(Date);
+  const setOffset = (ms: number): void => {
+    Date.now = () => trueNow() + ms;
+    for (const url of RELAYS) relayAt(url).faults.clockOffsetMs = -ms;
+  };
+  setOffset(days * DAY_MS);
+  await visit().finally(() => setOffset(0));
 }
 
 function trackFailure(club: Club, relay: string): void {

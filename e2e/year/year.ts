@@ -10,7 +10,14 @@ import { checkSettled } from './checkers.ts';
 import { Club, type Device, STALL_DAYS, today } from './club.ts';
 import { addToCommittee, bringBack } from './contacts.ts';
 import type { YearEvent } from './events.ts';
-import { applyToFolder, applyToRelay, applyToServer, carry, endOutages } from './faults.ts';
+import {
+  applyToFolder,
+  applyToRelay,
+  applyToServer,
+  carry,
+  endOutages,
+  withWrongClock,
+} from './faults.ts';
 import { installPlatform } from '../host/platform.ts';
 import { switchOnLostDevices } from './lost-devices.ts';
 import { RESTORE_WAIT_MS } from './restores.ts';
@@ -84,7 +91,10 @@ export async function runClub(
 }
 
 async function apply(club: Club, event: YearEvent, random: Random): Promise<void> {
-  if ('on' in event) return act(club, event);
+  if ('on' in event)
+    return event.clockDays === undefined
+      ? act(club, event)
+      : withWrongClock(event.clockDays, () => act(club, event));
   if (event.kind === 'pass') return club.pass(event.days * DAY_MS);
   if (event.kind === 'settle') return settle(club, random);
   if (event.kind === 'crash') return crashDuringVisit(club, event);
