@@ -1,6 +1,7 @@
 /** A phone on the site reaches a computer by WebRTC. webrtc-internet.long.test.ts runs the last three tests across routers. */
 import { fork } from 'node:child_process';
-import { writeFileSync } from 'node:fs';
+import { randomBytes } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, onTestFinished, test } from 'vitest';
 import { has } from '../../main/platform/testing/needs.ts';
@@ -13,18 +14,23 @@ import {
 import { t } from '../../shared/i18n/texts.ts';
 import { invitationPageUrl } from '../../shared/invites/link.ts';
 import { siteEnglish } from '../../web/site/i18n/en.ts';
+import { filesWith } from '../files-with.ts';
 import { Cluster } from '../processes/cluster.ts';
 import { twoRelays } from '../processes/fixtures/mailbox.ts';
-import { finalTexts, groupOnSite, serveSite, WEBRTC_ARGS } from './browser-peer.ts';
+import { finalTexts, groupOnSite, serveSite, shownTexts, WEBRTC_ARGS } from './browser-peer.ts';
+import type { AppDriver } from './electron-app.ts';
 import { pastePicture, pictureSizes } from './file-steps.ts';
 import { Firefox } from './firefox.ts';
 import { launcher } from './launcher-per-file.ts';
 import { foundWithMailbox, openMailWorld } from './mailbox-steps.ts';
 import type { Phone } from './phone.ts';
 import { openPhone } from './phones-per-file.ts';
-import { letIn } from './window-steps.ts';
+import { button, letIn } from './window-steps.ts';
 
 const FILE_BYTES = 3_000_000;
+/** Long enough for a busy machine to write, edit and search before the first message expires. */
+const LIFETIME_SECONDS = 60;
+const ERASED_WITHIN_MS = 10_000;
 const internet = JSON.parse(process.env['LOCKSTEP_TEST_INTERNET'] ?? 'null') as {
   /** The arguments with which `ip` runs Node in the computer's home. */
   readonly computer: string[];
@@ -88,6 +94,104 @@ test.runIf(has('a network interface'))(
     await ada.until('it is final', () => ada.texts().includes('without the phone'));
     await phone.suspend(false);
     await phone.app.conversation.getByText('without the phone').waitFor();
+  },
+);
+
+/** Texts that are nowhere else, and that a database's compression leaves as they are. */
+function newSecrets() {
+  const names = ['caption', 'edited', 'fileName', 'fileContent'];
+  return Object.fromEntries(names.map((name) => [name, randomBytes(12).toString('hex')]));
+}
+
+async function setTimer(admin: AppDriver): Promise<void> {
+  const { page } = admin;
+  await admin.chooseInGroupMenu(t.groupInfo.title);
+  await button(admin, t.timer.change).click();
+  await page.getByRole('radio', { name: t.timer.own }).check();
+  await page.getByLabel(t.timer.ownLabel, { exact: true }).fill(`${LIFETIME_SECONDS} s`);
+  await button(admin, t.timer.save).click();
+  await page.getByRole('dialog', { name: t.timer.title }).waitFor({ state: 'hidden' });
+  await page.keyboard.press('Escape');
+}
+
+async function chooseFor(app: AppDriver, text: string, name: string): Promise<void> {
+  await app.conversation.getByText(text).click({ button: 'right' });
+  await app.page.getByRole('menuitem', { name }).click();
+}
+
+/** Sends a file with a caption, and edits that. */
+async function writeSecrets(app: AppDriver, { caption, edited, fileContent, fileName }) {
+  const file = { name: fileName, mimeType: '', buffer: Buffer.from(fileContent) };
+  await app.page.locator('input[type=file]').first().setInputFiles(file);
+  await button(app, t.files.takeOff(fileName)).waitFor();
+  await app.composer.fill(caption);
+  // A person types for so long that the draft is saved.
+  await expect.poll(() => filesWith(app.data, caption)).not.toEqual([]);
+  await button(app, t.composer.send).click();
+  await expect.poll(() => app.messages('final')).toContain(caption);
+  await chooseFor(app, caption, t.message.edit);
+  await app.composer.fill(edited);
+  await button(app, t.composer.send).click();
+}
+
+/** Names each secret that is in the window's document, or in a file of its folder. */
+async function tracesAt(app: AppDriver, secrets: Record<string, string>): Promise<string[]> {
+  const screen = await app.page.content();
+  return Object.entries(secrets).flatMap(([name, secret]) => [
+    ...(screen.includes(secret) ? [`${name} on the screen`] : []),
+    ...filesWith(app.data, secret).map((path) => `${name} in ${path}`),
+  ]);
+}
+
+test.runIf(has('a network interface'))(
+  'what disappears leaves both screens, the app’s folder and the browser’s profile',
+  { timeout: 300_000 },
+  async () => {
+    const site = await serveSite(launcher, []);
+    const world = await openMailWorld(launcher, 5, { LOCKSTEP_STUN: 'none' });
+    const { ada, link } = await foundWithMailbox(world);
+    onTestFinished(() => ada.kill());
+    await ada.page.keyboard.press('Escape');
+    const phone = await joinAsBen(invitationPageUrl(site.url, link), ada);
+    const ben = phone.app;
+    await phone.say('This stays');
+    await expect.poll(() => ada.messages('final')).toEqual(['This stays']);
+    await setTimer(ada);
+    await ben.conversation.getByText(t.timer.time(LIFETIME_SECONDS)).waitFor();
+
+    const [adas, bens] = [newSecrets(), newSecrets()];
+    await writeSecrets(ada, adas);
+    await writeSecrets(ben, bens);
+    await chooseFor(ben, adas.edited, '👍');
+    for (const app of [ada, ben]) {
+      await expect
+        .poll(() => shownTexts({ app }))
+        .toEqual(['This stays', adas.edited, bens.edited]);
+      await app.conversation.locator('.reaction').waitFor();
+      for (const secret of [adas, bens].flatMap(Object.values))
+        await expect.poll(() => filesWith(app.data, secret)).not.toEqual([]);
+    }
+
+    const expiries = await ada.page.evaluate(async () => {
+      const { selected: group } = await lockstep.getApp({});
+      const { conversation } = await lockstep.getSnapshot({ group });
+      return conversation.rows.flatMap(({ expiresAt }) => expiresAt ?? []);
+    });
+    expect(expiries).toHaveLength(2);
+    for (const [at, secrets] of [adas, bens].entries()) {
+      const timeout = expiries[at] + ERASED_WITHIN_MS - Date.now();
+      const traces = async () => [
+        ...(await tracesAt(ada, secrets)),
+        ...(await tracesAt(ben, secrets)),
+      ];
+      await expect.poll(traces, { interval: 1_000, timeout }).toEqual([]);
+    }
+    for (const app of [ada, ben]) expect(await shownTexts({ app })).toEqual(['This stays']);
+
+    // The page's weekly key is in one file of OPFS, from where it can be erased.
+    const [keyFile] = filesWith(ben.data, '{"keys":[{"secret"');
+    const [{ secret }] = JSON.parse(readFileSync(keyFile, 'utf8')).keys;
+    expect(filesWith(ben.data, secret)).toEqual([expect.stringContaining('File System')]);
   },
 );
 
