@@ -305,7 +305,7 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
   const undeliveredNotice = new UndeliveredNotice({
     ...groupParts,
     isOnlyHere: (record) => handoffs.isOnlyHere(record),
-    mailDeliveries: () => (mailbox.reading === 'awaited' ? null : mailbox.deliveries()),
+    mailDeliveries: () => (['off', 'read'].includes(mailbox.reading) ? mailbox.deliveries() : null),
   });
   const services: ServiceParts = {
     ...groupParts,

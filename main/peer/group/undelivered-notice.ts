@@ -27,7 +27,7 @@ interface Watched {
 
 export interface UndeliveredNoticeDeps extends GroupParts {
   readonly isOnlyHere: (record: Watched) => boolean;
-  /** Null during the first read of the relays, on which receipts may wait. */
+  /** Null until a relay is read, on which receipts may wait. */
   readonly mailDeliveries: () => readonly MailDelivery[] | null;
 }
 

@@ -59,8 +59,10 @@ export class LogEvidence {
     const { group, recovery } = this.#deps;
     const { doubt } = recovery.current;
     if (doubt === null || group.id === null || !bytesEqual(groupId, group.id)) return;
-    const held = receipt.ackRanges.find(({ author }) => author === group.self)?.last ?? null;
-    this.#trackAnswer(sender.key, receipt.commit, this.#follows(held, doubt.challenge));
+    const holdsChallenge = receipt.ackRanges.some(
+      ({ author, last }) => author === group.self && this.#follows(last, doubt.challenge),
+    );
+    this.#trackAnswer(sender.key, receipt.commit, holdsChallenge);
   }
 
   /** Whether a pending record is `first`, or was written after it. */
