@@ -295,13 +295,14 @@ export function assemble(inputs: PeerInputs): AssembledPeer {
     mailDeliveries: () => mailbox.deliveries(),
   });
   const debts = new Debts({ ...groupParts, handoffs });
-  const healing = new Healing(groupParts);
   const expiries: Expiries = new Expiries({
     ...groupParts,
     files,
-    healing,
+    healing: { onErased: () => healing.onErased() },
     voidErasures,
   });
+  // It may queue a record at once, whose expiry `expiries` decides.
+  const healing = new Healing(groupParts);
   const undeliveredNotice = new UndeliveredNotice({
     ...groupParts,
     isOnlyHere: (record) => handoffs.isOnlyHere(record),
