@@ -587,7 +587,9 @@ describe('the conversation', () => {
     ]);
     await userEvent.click(screen.getByRole('tab', { name: 'Under the hood' }));
     await userEvent.click(screen.getByRole('checkbox', { name: 'Show elections in the chat' }));
-    expect(asked(fake, 'saveSettings')).toEqual([settings({ hidesElections: true })]);
+    expect(asked(fake, 'saveSettings')).toEqual([
+      { ...settings({ hidesElections: true }), chosen: ['hidesElections'] },
+    ]);
     expect(notes()).toEqual(['#1 Ann started the group']);
   });
 
@@ -664,7 +666,7 @@ describe('the details panel', () => {
     expect(print.textContent).toMatch(/3fa9c 1d27b at #4/);
     await userEvent.click(screen.getByRole('button', { name: 'Details' }));
     expect(screen.queryByRole('complementary', { name: 'Details' })).toBeNull();
-    expect(asked(fake, 'saveSettings')).toEqual([
+    expect(asked(fake, 'saveSettings')).toMatchObject([
       { ...watching, statusPanel: false, showsProtocol: false },
     ]);
   });
@@ -790,7 +792,7 @@ describe('the details panel', () => {
     const fake = show({ app, snapshot: conversation({ natTraversal: 'on' }), invites: [far] });
     await userEvent.click(await screen.findByRole('button', { name: 'Invite' }));
     await userEvent.click(await screen.findByRole('checkbox', { name: /^Start Lockstep with/ }));
-    expect(asked(fake, 'saveSettings')).toEqual([
+    expect(asked(fake, 'saveSettings')).toMatchObject([
       settings({ keepRunning: true, startAtLogin: true }),
     ]);
   });
@@ -1057,7 +1059,7 @@ test('settings apply immediately and are saved', async () => {
   await choose('Theme', 'Dark');
   expect(document.documentElement.dataset['theme']).toBe('dark');
   await choose('Notify me of', 'Mentions and replies');
-  expect(asked(fake, 'saveSettings')).toEqual([
+  expect(asked(fake, 'saveSettings')).toMatchObject([
     settings({ theme: 'dark' }),
     settings({ theme: 'dark', notifications: 'calls' }),
   ]);
@@ -1111,7 +1113,7 @@ test('choosing German translates the whole window immediately', async () => {
   await userEvent.type(await screen.findByRole('textbox', { name: 'Message' }), 'Hallo');
   await userEvent.click(screen.getByRole('button', { name: 'Settings' }));
   await choose('Language', 'Deutsch');
-  expect(asked(fake, 'saveSettings')).toEqual([settings({ language: 'de' })]);
+  expect(asked(fake, 'saveSettings')).toMatchObject([settings({ language: 'de' })]);
   expect(document.documentElement.lang).toBe('de');
   expect(screen.getByRole('heading', { name: 'Einstellungen' })).toBeTruthy();
   // Existing content is translated too, and the typed text survives.

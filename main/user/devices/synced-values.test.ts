@@ -49,6 +49,15 @@ test('a choice replaces the one that the user saw, also on a device whose clock 
   expect(app.synced.get(PERSON, 'readReceipts').value).toBe(true);
 });
 
+test('a window that has not heard of an opt-out does not undo it by saving another setting', () => {
+  const app = device();
+  const shown = app.settingsStore.settings();
+  app.synced.receive([['person/readReceipts/', { value: false, at: Date.now() }]]);
+  app.settingsStore.saveSettings({ ...shown, theme: 'dark' }, ['theme']);
+  expect(shown.readReceipts).toBe(true);
+  expect(app.settingsStore.settings()).toMatchObject({ readReceipts: false, theme: 'dark' });
+});
+
 test('a device on which the user has chosen nothing overrides nothing', () => {
   const app = device();
   app.settingsStore.saveSettings({ ...app.settingsStore.settings(), theme: 'dark' });
