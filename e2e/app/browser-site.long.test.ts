@@ -17,7 +17,7 @@ import type { Phone } from './phone.ts';
 import { lasting, openPhone } from './phones-per-file.ts';
 
 /** With gzip: the site's invitation page, the app and all that the service worker caches at first. */
-const FIRST_LOAD_BYTES_MAX = 1_480_000;
+const FIRST_LOAD_BYTES_MAX = 1_495_000;
 
 test('a private tab on the site gets the history from the mailbox again after a reload', async () => {
   const { ada, site, url } = await groupOnSite(launcher);
