@@ -87,11 +87,15 @@ export function useList(source: ListSource): List {
     controller.current ??= new ListController(scroller.current, content, owner, start);
     controller.current.update(content);
   }, [isTyping, missed, range, setRange, start, total, trackScreen]);
+  // A list follows its end also while nobody looks at it.
+  const isAllSeen = useChat(({ attention }) => attention.unreadCount === 0);
+  const hasSeenEnd = useEffectEvent(() => isAllSeen);
   useLayoutEffect(() => {
     // A list that remounts in place must find no position: its rows may be renumbered.
     positions.delete(place);
     return () => {
-      if (controller.current !== null) positions.set(place, controller.current.leftAt());
+      const left = controller.current?.leftAt();
+      if (left !== undefined && (left.kind === 'row' || hasSeenEnd())) positions.set(place, left);
       controller.current?.close();
       controller.current = null;
     };
