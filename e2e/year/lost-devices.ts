@@ -2,6 +2,7 @@
 import { openSettingsStore } from '../../main/groups/settings/settings-store.ts';
 import type { PeerEvent } from '../../main/peer/peer-event.ts';
 import { weeklySealersIn } from '../../main/peer/mailbox/scenarios/testing/weekly-sealers.ts';
+import { drive } from '../host/clock.ts';
 import { Sealer } from '../../main/peer/sealing/envelope.ts';
 import { mailIdentityOf } from '../../main/peer/sealing/mail-identity.ts';
 import { payloadOf } from '../../shared/record/payload.ts';
@@ -66,7 +67,7 @@ async function readMail(club: Club, { folder, logger, seen }: Device): Promise<v
   const envelopes = [...new Set(events.map(({ content }) => content))];
   for (const { ref } of settings.groups()) {
     const sealer = new Sealer(mailIdentityOf(identityOf(settings.folderOf(ref))));
-    const weekly = await weeklySealersIn(settings.folderOf(ref));
+    const weekly = await drive(weeklySealersIn(settings.folderOf(ref)));
     for (const envelope of envelopes) {
       const opened = sealer.open(Buffer.from(envelope, 'base64'), weekly);
       if (!opened.ok) continue;
