@@ -63,8 +63,8 @@ export async function workFromAnywhere(app: AppDriver): Promise<void> {
 }
 
 /** Ada starts the group “Lake weekend”, makes it work from anywhere, and invites people. The dialog stays open. */
-export async function foundWithMailbox(world: MailWorld) {
-  const ada = await world.open('Ada', ['--start-group', '--group-name', 'Lake weekend']);
+export async function foundWithMailbox(world: MailWorld, name = 'Ada') {
+  const ada = await world.open(name, ['--start-group', '--group-name', 'Lake weekend']);
   await ada.untilOpen();
   await workFromAnywhere(ada);
   await ada.page.getByRole('button', { name: t.header.invite }).first().click();

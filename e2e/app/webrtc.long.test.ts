@@ -154,7 +154,8 @@ test.runIf(has('a network interface'))(
   async () => {
     const site = await serveSite(launcher, []);
     const world = await openMailWorld(launcher, 5, { LOCKSTEP_STUN: 'none' });
-    const { ada, link } = await foundWithMailbox(world);
+    // The name chooses the data folder, and Ada's has the group of the test before.
+    const { ada, link } = await foundWithMailbox(world, 'Adele');
     onTestFinished(() => ada.kill());
     await ada.page.keyboard.press('Escape');
     const phone = await joinAsBen(invitationPageUrl(site.url, link), ada);
