@@ -163,6 +163,7 @@ test('a member with a key of low order gets no mail, is named, and stops nobody 
   const weak = signedMailKeys(
     { ...keys, box: '00'.repeat(32) },
     { id: 1, key, name: 'Cleo', address: '' },
+    keys.box,
   );
   valueOf(await outbox.send(MAILBOX_KEY, { keys: weak }));
   valueOf(await peers[2].messages.sendText({ text: 'published' }));
