@@ -143,7 +143,7 @@ async function writeSecrets(app: AppDriver, { caption, edited, fileContent, file
 async function tracesAt(app: AppDriver, secrets: Record<string, string>): Promise<string[]> {
   const screen = await app.page.content();
   return Object.entries(secrets).flatMap(([name, secret]) => [
-    ...(screen.includes(secret) ? [`${name} on the screen`] : []),
+    ...(screen.includes(secret) ? [`${name} (shown)`] : []),
     ...filesWith(app.data, secret).map((path) => `${name} in ${path}`),
   ]);
 }
