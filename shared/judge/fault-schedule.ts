@@ -1,9 +1,18 @@
-/** Carries out the steps of a plan, at their times or after their triggers, and keeps the story of what has happened. */
+/** Carries out the starts and steps of a plan, at their times or after their triggers, and keeps the story of what has happened. */
 import type { PeerId } from '../model.ts';
 import type { TraceListener } from '../trace/events.ts';
 import { must } from '../util/assert.ts';
-import type { Network } from './network.ts';
-import type { Action, Deed, Noise, Plan, Step, Target } from './plan.ts';
+import { type Network, randomOf } from './network.ts';
+import {
+  type Action,
+  type Deed,
+  type Noise,
+  type Plan,
+  type Start,
+  STARTS_UNTIL_MS,
+  type Step,
+  type Target,
+} from './plan.ts';
 import { capitalised, peersNamed, quoted } from './wording.ts';
 
 /** A trigger that no answer has set off lapses after this long. */
@@ -25,8 +34,10 @@ export interface ScheduleOwner {
   readonly crash: (peer: PeerId, lossPercent: number) => void;
   /** The write is the run's next event. */
   readonly write: (peer: PeerId, text: string) => void;
-  /** Every step is over. A restart or a repair counts as a fault, and so does a peer's first start. */
-  readonly onCalm: (lastFaultAt: number, lastStepAt: number) => void;
+  /** A restart or a repair counts as a fault, and so does a peer's first start. */
+  readonly onFault: () => void;
+  /** Every step is over. */
+  readonly onDone: (lastStepAt: number) => void;
 }
 
 type ActionOf<Kind extends Action['kind']> = Extract<Action, { kind: Kind }>;
@@ -51,16 +62,22 @@ export class FaultSchedule {
   /** The steps that wait for their trigger, with the matching answers that each still lets pass. */
   readonly #armed = new Map<Step, number>();
   readonly #taken = new Set<Step>();
+  readonly #dueStarts = new Set<Start>();
   #openTasks = 0;
-  #lastFaultAt: number;
-  #lastWriteAt = 0;
+  #lastStepAt = 0;
 
-  constructor(plan: Plan, lastStartAt: number, owner: ScheduleOwner) {
+  constructor(plan: Plan, owner: ScheduleOwner) {
     this.#plan = plan;
     this.#owner = owner;
-    this.#lastFaultAt = lastStartAt;
-    // A plan without steps becomes calm with this task.
-    this.#at(lastStartAt, () => {});
+    for (const peer of plan.peers) {
+      const drawn = { peer, at: randomOf(plan.seed, peer).below(STARTS_UNTIL_MS) };
+      const start = plan.starts?.find((other) => other.peer === peer) ?? drawn;
+      if (start.at === null) this.story.push({ at: 0, text: `Peer ${peer} never starts.` });
+      else {
+        this.#dueStarts.add(start);
+        this.#at(start.at, () => this.#startFirst(start));
+      }
+    }
     for (const step of plan.steps) {
       const { after, at } = step;
       if (after === undefined) this.#at(at, () => this.#take(step, null));
@@ -77,6 +94,8 @@ export class FaultSchedule {
   }
 
   onAnswer(peer: PeerId, deeds: readonly Deed[]): void {
+    for (const start of this.#dueStarts)
+      if (start.interrupts === peer && deeds.includes('names')) this.#startFirst(start);
     for (const [step, skips] of this.#armed) {
       const { among, deed, delayMs } = must(step.after, 'an armed step has a trigger');
       if (!deeds.includes(deed) || !among.includes(peer)) continue;
@@ -93,14 +112,25 @@ export class FaultSchedule {
     this.#owner.at(at, () => {
       perform();
       this.#openTasks -= 1;
-      if (this.#openTasks === 0)
-        this.#owner.onCalm(this.#lastFaultAt, Math.max(this.#lastFaultAt, this.#lastWriteAt));
+      if (this.#openTasks === 0) this.#owner.onDone(this.#lastStepAt);
     });
   }
 
+  #startFirst(start: Start): void {
+    if (!this.#dueStarts.delete(start)) return;
+    this.#lastStepAt = this.#owner.now();
+    this.#owner.onFault();
+    this.#owner.start(start.peer);
+  }
+
+  #tell(text: string): void {
+    this.#lastStepAt = this.#owner.now();
+    this.story.push({ at: this.#lastStepAt, text });
+  }
+
   #tellFault(text: string): void {
-    this.#lastFaultAt = this.#owner.now();
-    this.story.push({ at: this.#lastFaultAt, text });
+    this.#tell(text);
+    this.#owner.onFault();
   }
 
   #take(step: Step, trigger: PeerId | null): void {
@@ -128,11 +158,7 @@ export class FaultSchedule {
   }
 
   #write(peer: PeerId, text: string): void {
-    this.#lastWriteAt = this.#owner.now();
-    this.story.push({
-      at: this.#lastWriteAt,
-      text: `The user of peer ${peer} writes ${quoted(text)}.`,
-    });
+    this.#tell(`The user of peer ${peer} writes ${quoted(text)}.`);
     this.#owner.write(peer, text);
   }
 

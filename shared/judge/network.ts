@@ -4,7 +4,7 @@
  */
 import type { PeerId } from '../model.ts';
 import { Random } from '../util/random.ts';
-import type { Action } from './plan.ts';
+import type { Action, Plan } from './plan.ts';
 
 type NoiseAction = Extract<Action, { kind: 'noise' }>;
 
@@ -31,13 +31,17 @@ export class Network {
   /** One side of the split; empty without one. */
   apart: readonly PeerId[] = [];
   readonly noises = new Set<NoiseAction>();
-  readonly #seed: number;
+  readonly #plan: Plan;
   /** The messages that each link has carried in this millisecond. */
   readonly #counts = new Map<number, number>();
   #countedAt = 0;
 
-  constructor(seed: number) {
-    this.#seed = seed;
+  constructor(plan: Plan) {
+    this.#plan = plan;
+  }
+
+  get isWhole(): boolean {
+    return this.apart.length === 0 && this.noises.size === 0;
   }
 
   isSplit(from: PeerId, to: PeerId): boolean {
@@ -51,18 +55,24 @@ export class Network {
     const link = (from << 8) | to;
     const count = this.#counts.get(link) ?? 0;
     this.#counts.set(link, count + 1);
-    const random = randomOf(this.#seed, link, now, count);
+    const random = randomOf(this.#plan.seed, link, now, count);
     const suffers = (noise: NoiseAction['noise']): boolean => {
       const draw = random.below(100);
       return from !== to && this.#percentOf(noise, from, to) > draw;
     };
     const flight = (): Flight => ({
-      delayMs: random.between(DELAY_MS_MIN, suffers('late') ? LATE_MS_MAX : DELAY_MS_MAX),
+      delayMs: suffers('late') ? random.between(DELAY_MS_MIN, LATE_MS_MAX) : this.#delayMs(random),
       isLost: suffers('lost') || this.isSplit(from, to),
       luck: random.below(100),
     });
     const first = flight();
     return suffers('doubled') ? [first, flight()] : [first];
+  }
+
+  #delayMs(random: Random): number {
+    const { slowPercent } = this.#plan;
+    if (slowPercent === undefined) return random.between(DELAY_MS_MIN, DELAY_MS_MAX);
+    return random.below(100) < slowPercent ? DELAY_MS_MAX : DELAY_MS_MIN;
   }
 
   #percentOf(wanted: NoiseAction['noise'], from: PeerId, to: PeerId): number {

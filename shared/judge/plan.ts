@@ -3,6 +3,9 @@ import type { PeerId } from '../model.ts';
 
 export const STAGES = ['elect', 'failover', 'return', 'order', 'catch-up', 'partition'] as const;
 
+/** Every first start comes before this time. */
+export const STARTS_UNTIL_MS = 300;
+
 export type Stage = (typeof STAGES)[number];
 
 /** What an answer has done: stored something after a message, sent something after a message, delivered, or named another leader. */
@@ -53,10 +56,22 @@ export interface Step {
   readonly action: Action;
 }
 
+/** A peer's first start. Shrinking never leaves one out. */
+export interface Start {
+  readonly peer: PeerId;
+  /** Null if the peer never starts. */
+  readonly at: number | null;
+  /** The peer starts before `at` as soon as this other peer names a leader, whose announcement is then under way. */
+  readonly interrupts?: PeerId;
+}
+
 export interface Plan {
   readonly stage: Stage;
-  /** Decides the peers' starts, and each message's delay and fate. */
+  /** Decides each message's delay and fate, and the starts that `starts` leaves open. */
   readonly seed: number;
   readonly peers: readonly PeerId[];
+  readonly starts?: readonly Start[];
+  /** This share of the messages takes the longest delay, and the others the shortest. Without it, all delays are equally likely. */
+  readonly slowPercent?: number;
   readonly steps: readonly Step[];
 }

@@ -23,8 +23,9 @@ import { type Answer, type JsonObject, type JudgeEvent, parseAnswer } from './li
 import { type Flight, Network, randomOf } from './network.ts';
 import type { Deed, Plan, Step } from './plan.ts';
 
-const START_MS_MAX = 300;
 const DELIVERY_MS = 10_000;
+/** A deadline comes after the events of its millisecond. */
+const LAST_ORDER = Number.MAX_SAFE_INTEGER;
 
 /** An event for a peer's program. With a `start` event the peer gets a new process. */
 export interface Question {
@@ -83,20 +84,16 @@ export class Run {
   #frames = 0;
   #question: Question | null = null;
   #failure: Failure | null = null;
-  /** The time of the last fault, once the rule about the leader applies. */
+  #faults = 0;
+  /** The time of the latest fault, while the rule about the leader applies. */
   #calmSince: number | null = null;
   #isOver = false;
 
   constructor(plan: Plan, options: RunOptions = {}) {
     this.#plan = plan;
     this.#options = options;
-    this.#network = new Network(plan.seed);
-    const starts = plan.peers.map((peer) => {
-      const at = randomOf(plan.seed, peer).below(START_MS_MAX);
-      this.#at(at, () => this.#start(peer));
-      return at;
-    });
-    this.#schedule = new FaultSchedule(plan, Math.max(...starts), {
+    this.#network = new Network(plan);
+    this.#schedule = new FaultSchedule(plan, {
       network: this.#network,
       now: () => this.#now,
       at: (at, perform) => this.#at(at, perform),
@@ -105,7 +102,8 @@ export class Run {
       start: (peer) => this.#at(this.#now, () => this.#start(peer)),
       crash: (peer, lossPercent) => this.#crash(peer, lossPercent),
       write: (peer, text) => this.#at(this.#now, () => this.#write(peer, text), -1),
-      onCalm: (lastFaultAt, lastStepAt) => this.#setDeadlines(lastFaultAt, lastStepAt),
+      onFault: () => this.#awaitCalm(),
+      onDone: (lastStepAt) => this.#at(lastStepAt + DELIVERY_MS, () => this.#end(), LAST_ORDER),
     });
   }
 
@@ -278,22 +276,27 @@ export class Run {
     });
   }
 
-  /** A deadline comes after the events of its millisecond. */
-  #setDeadlines(lastFaultAt: number, lastStepAt: number): void {
+  /** A program can't know that a fault is the last one, so rule 1 applies after each that no other follows in time. */
+  #awaitCalm(): void {
+    const [fault, faultAt] = [++this.#faults, this.#now];
     const electionMs = this.#plan.stage === 'partition' ? 7_000 : 5_000;
-    const last = Number.MAX_SAFE_INTEGER;
     const expectLeader = (): void => {
-      this.#calmSince = lastFaultAt;
+      if (fault !== this.#faults || !this.#network.isWhole) return;
+      this.#calmSince = faultAt;
       this.#checkLeaders();
     };
-    this.#at(lastFaultAt + electionMs, expectLeader, last - 1);
-    this.#at(lastStepAt + DELIVERY_MS, () => this.#end(), last);
+    this.#calmSince = null;
+    this.#at(faultAt + electionMs, expectLeader, LAST_ORDER - 1);
+  }
+
+  get #running(): readonly PeerId[] {
+    return this.#plan.peers.filter((peer) => this.#processes.has(peer));
   }
 
   #checkLeaders(): void {
     const calmSince = this.#calmSince;
     if (calmSince === null) return;
-    const running = this.#plan.peers.filter((peer) => this.#processes.has(peer));
+    const running = this.#running;
     const highest = Math.max(...running);
     for (const peer of running) {
       const process = must(this.#processes.get(peer), 'the peer runs');
@@ -304,9 +307,7 @@ export class Run {
 
   #end(): void {
     for (const write of this.#writes) {
-      const lacking = this.#plan.peers.filter(
-        (peer) => !this.#checker.hasDelivered(peer, write.text),
-      );
+      const lacking = this.#running.filter((peer) => !this.#checker.hasDelivered(peer, write.text));
       if (lacking.length > 0) this.#fail(lossFailure(this.#now, write, lacking));
     }
     this.#isOver = true;
