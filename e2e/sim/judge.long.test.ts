@@ -1,9 +1,13 @@
-/** With its defaults the judge passes the right peers, and finds each planted mistake. JUDGE_SEED and JUDGE_RUNS choose other seeds for the right ones. */
+/**
+ * With its defaults the judge passes the right peers, and finds each planted mistake from several first seeds. JUDGE_SEED and JUDGE_RUNS
+ * choose other seeds for the right ones, and JUDGE_FIRST_SEEDS the number of first seeds for the wrong ones.
+ */
 import { expect, test } from 'vitest';
 import { playInProcess } from '../../shared/judge/in-process.ts';
 import { STAGES } from '../../shared/judge/plan.ts';
 import { DEFAULT_RUNS, drawPlan } from '../../shared/judge/stages.ts';
 import { CorePeer } from '../../shared/judge/testing/core-peer.ts';
+import { LAZY_PEERS } from '../../shared/judge/testing/lazy-peers.ts';
 import { PLANTED_MISTAKES } from '../../shared/judge/testing/planted-mistakes.ts';
 import { QuorumPeer } from '../../shared/judge/testing/quorum-peer.ts';
 import { TextbookPeer } from '../../shared/judge/textbook-peer.ts';
@@ -32,6 +36,15 @@ test.each([
   }
 });
 
-test.each(PLANTED_MISTAKES)('$stage finds: $name', ({ rules, stage, start }) => {
-  expect(rules).toContain(firstFailure(stage, start, 1, DEFAULT_RUNS[stage])?.rule);
-});
+test.each([...PLANTED_MISTAKES, ...LAZY_PEERS])(
+  '$stage finds: $name',
+  ({ rules, stage, start }) => {
+    const count = Number(process.env.JUDGE_FIRST_SEEDS ?? 5);
+    // These first seeds share no run.
+    const firstSeeds = Array.from({ length: count }, (_, index) => 1 + index * 1_009);
+    const missed = firstSeeds.filter(
+      (seed) => !rules.includes(firstFailure(stage, start, seed, DEFAULT_RUNS[stage])?.rule),
+    );
+    expect(missed).toEqual([]);
+  },
+);

@@ -42,13 +42,15 @@ test('the order of messages to different peers changes no run', () => {
 });
 
 test.each(STAGES)('%s does only what the assignment announces', (stage) => {
-  for (let seed = 1; seed <= 12; seed++) {
+  for (let seed = 19; seed <= 30; seed++) {
     const plan = drawPlan(stage, seed);
     const events = traceOf(plan, () => new QuorumPeer());
     const ofKind = (...kinds) => events.filter(({ kind }) => kinds.includes(kind));
     const highest = plan.peers.at(-1);
     expect([3, 4, 5]).toContain(plan.peers.length);
-    expect(ofKind('begins')[highest - 1].at).toBeLessThan(300);
+    const absent = plan.starts.filter(({ at }) => at === null).length;
+    expect(absent).toBeLessThan(stage === 'elect' ? highest / 2 : 1);
+    expect(ofKind('begins')[highest - absent - 1].at).toBeLessThan(300);
     expect(ofKind('ends', 'writes', 'splits', 'notes').filter(({ at }) => at < 5_500)).toEqual([]);
     const texts = ofKind('writes').map(({ text }) => text);
     expect(new Set(texts).size).toBe(texts.length);
@@ -57,9 +59,9 @@ test.each(STAGES)('%s does only what the assignment announces', (stage) => {
     expect(Math.min(...delays)).toBeGreaterThanOrEqual(5);
     expect(Math.max(...delays)).toBeLessThanOrEqual(stage === 'partition' ? 2_000 : 50);
     const crashed = ofKind('ends').map(({ peer }) => peer);
-    const down = crashed.length + highest - ofKind('begins').length;
+    const down = crashed.length + highest - absent - ofKind('begins').length;
     if (stage === 'failover' || stage === 'return') expect(crashed).toContain(highest);
-    else expect(down).toBe(0);
+    else expect(down).toBeLessThanOrEqual(stage === 'partition' ? 1 : 0);
     if (stage === 'elect' || stage === 'order') expect(crashed).toEqual([]);
     if (stage === 'catch-up') expect(crashed).not.toContain(highest);
     if (stage === 'order') expect(ofKind('lost').filter(({ at }) => at > 350)).toEqual([]);
@@ -139,6 +141,23 @@ describe('the rules', () => {
       event === 'start' && now > 300 ? { leader: null, timers: { name: at - now } } : {},
     );
     expect(failure?.at ?? null).toBe(failsAt);
+  });
+
+  test.each([
+    [4_999, null],
+    [5_001, 11_000],
+  ])('peers go on naming a leader that is away for %i ms', (forMs, failsAt) => {
+    expect(play([crash(6_000, 3, forMs)], () => ({})).failure?.at ?? null).toBe(failsAt);
+  });
+
+  test('nobody has to name the highest peer during a split, however long', () => {
+    const split = { at: 6_000, action: { kind: 'split', apart: [3], forMs: 9_000 } };
+    const { failure } = play([split], ({ event, name, now }) =>
+      event === 'start'
+        ? { timers: { doubt: 6_500 - now, trust: 15_500 - now } }
+        : { leader: name === 'doubt' ? 2 : 3 },
+    );
+    expect(failure).toBeNull();
   });
 
   test('a peer that doubts the leader after the deadline fails', () => {

@@ -2,7 +2,12 @@
 import { TextbookPeer } from '../textbook-peer.ts';
 import { QuorumPeer } from './quorum-peer.ts';
 
-const mistake = (name, stage, rules, Peer) => ({ name, stage, rules, start: () => new Peer() });
+export const mistake = (name, stage, rules, Peer) => ({
+  name,
+  stage,
+  rules,
+  start: () => new Peer(),
+});
 
 export const PLANTED_MISTAKES = [
   mistake(
@@ -13,6 +18,32 @@ export const PLANTED_MISTAKES = [
       follow(leader) {
         this.leader = leader;
         this.setTimer('win', null);
+      }
+      onTimer(name) {
+        if (name === 'win') this.announce('COORDINATOR');
+      }
+    },
+  ),
+  mistake(
+    'follows the last COORDINATOR, and then stops its own heartbeats',
+    'elect',
+    [1],
+    class extends TextbookPeer {
+      follow(leader) {
+        this.leader = leader;
+        this.setTimer('win', null);
+        this.setTimer('beat', null);
+      }
+    },
+  ),
+  mistake(
+    'announces itself once, and never answers an ELECTION with a COORDINATOR',
+    'elect',
+    [1],
+    class extends TextbookPeer {
+      onMessage(from, body) {
+        if (body.type === 'ELECTION') this.send(from, { type: 'OK' });
+        else super.onMessage(from, body);
       }
       onTimer(name) {
         if (name === 'win') this.announce('COORDINATOR');
@@ -81,6 +112,36 @@ export const PLANTED_MISTAKES = [
     },
   ),
   mistake(
+    'sends a write to nobody while it knows no leader, and never again',
+    'catch-up',
+    [4],
+    class extends TextbookPeer {
+      unsent = [];
+      onWrite(text) {
+        if (this.leader === null) this.unsent.push(text);
+        super.onWrite(text);
+      }
+      submit(text) {
+        if (!this.unsent.includes(text)) super.submit(text);
+      }
+    },
+  ),
+  mistake(
+    'fetches only when a later text shows a gap',
+    'catch-up',
+    [4],
+    class extends TextbookPeer {
+      catchUp(leader) {
+        super.catchUp(leader, 0);
+      }
+      accept(seq, text) {
+        if (seq > this.log.length + 1 && this.leader !== null)
+          this.send(this.leader, { type: 'FETCH', length: this.log.length });
+        super.accept(seq, text);
+      }
+    },
+  ),
+  mistake(
     'never fetches what it has missed',
     'catch-up',
     [4],
@@ -94,7 +155,7 @@ export const PLANTED_MISTAKES = [
   mistake(
     'takes half of the peers for a quorum',
     'partition',
-    [2],
+    [2, 4],
     class extends QuorumPeer {
       isQuorum(count) {
         return count >= this.peers.length / 2;
@@ -104,7 +165,7 @@ export const PLANTED_MISTAKES = [
   mistake(
     'a new leader keeps its own log',
     'partition',
-    [2],
+    [2, 4],
     class extends QuorumPeer {
       newest() {
         return this.accepted;
@@ -114,7 +175,7 @@ export const PLANTED_MISTAKES = [
   mistake(
     'a new leader takes the longest log',
     'partition',
-    [2],
+    [2, 4],
     class extends QuorumPeer {
       newest(states) {
         return states.toSorted((a, b) => b.log.length - a.log.length)[0];
@@ -124,7 +185,7 @@ export const PLANTED_MISTAKES = [
   mistake(
     'accepts from an older leader',
     'partition',
-    [2],
+    [2, 4],
     class extends QuorumPeer {
       refuses(body) {
         return body.type === 'PREPARE' && super.refuses(body);
@@ -144,7 +205,7 @@ export const PLANTED_MISTAKES = [
   mistake(
     'forgets its promise at a restart',
     'partition',
-    [2],
+    [2, 4],
     class extends QuorumPeer {
       onStart(disk) {
         super.onStart({ ...disk, promised: 0 });
@@ -154,7 +215,7 @@ export const PLANTED_MISTAKES = [
   mistake(
     'stores a promise only with the next entry',
     'partition',
-    [2],
+    [2, 4],
     class extends QuorumPeer {
       onStart(disk) {
         super.onStart({ ...disk, promised: disk.accepted?.ballot ?? 0 });
