@@ -10,7 +10,7 @@ export const STORAGE_KINDS = [
   { kind: 'indexed-db', host: 'plain.test' },
 ] as const;
 
-/** As JSON, in which bytes are `{ "$bytes": base64 }`, and `undefined` is `{ "$undefined": true }`. */
+/** As JSON, in which bytes are `{ "$bytes": base64 }`, a `Blob` is `{ "$blob": text }`, and `undefined` is `{ "$undefined": true }`. */
 interface Dump {
   readonly databases: {
     readonly name: string;
@@ -91,7 +91,12 @@ export async function dumpStorage(page: Page, origin: string): Promise<string> {
         if (reader.keyPath !== null || reader.autoIncrement || reader.indexNames.length > 0)
           throw new Error(`A dump can't hold the schema of ${store}`);
         const [keys, values] = [resultOf(reader.getAllKeys()), await resultOf(reader.getAll())];
-        stores[store] = (await keys).map((key, index) => [key, values[index]]);
+        const dumped = await Promise.all(
+          values.map(async (value) =>
+            value instanceof Blob ? { $blob: await value.text() } : value,
+          ),
+        );
+        stores[store] = (await keys).map((key, index) => [key, dumped[index]]);
       }
       dump.databases.push({ name, version: db.version, stores });
       db.close();
@@ -123,7 +128,8 @@ export async function restoreStorage(page: Page, origin: string, dumped: string)
   await page.evaluate(async (json) => {
     const { databases, files, local } = JSON.parse(
       json,
-      (_, value: { $bytes?: string; $undefined?: true } | null) => {
+      (_, value: { $bytes?: string; $undefined?: true; $blob?: string } | null) => {
+        if (value?.$blob !== undefined) return new Blob([value.$blob]);
         if (value?.$undefined) return undefined;
         if (value?.$bytes === undefined) return value;
         return Uint8Array.from(atob(value.$bytes), (character) => character.charCodeAt(0));

@@ -31,11 +31,8 @@ const FILE_BYTES = 3_000_000;
 /** Long enough for a busy machine to write, edit and search before the first message expires. */
 const LIFETIME_SECONDS = 60;
 const ERASED_WITHIN_MS = 10_000;
-/**
- * A known gap (SECURITY.md): what a page's own user writes passes through IndexedDB and `localStorage`, whose files keep removed values
- * until Chromium compacts them.
- */
-const LEVEL_DB = /\/(?:IndexedDB|Local Storage)\//;
+/** A known gap (SECURITY.md): a tap that is unanswered just as Chromium writes `localStorage` stays in its file until a compaction. */
+const TAPS_FOLDER = '/Local Storage/';
 const internet = JSON.parse(process.env['LOCKSTEP_TEST_INTERNET'] ?? 'null') as {
   /** The arguments with which `ip` runs Node in the computer's home. */
   readonly computer: string[];
@@ -189,7 +186,7 @@ test.runIf(has('a network interface'))(
       const traces = async () => [
         ...(await tracesAt(ada, secrets)),
         ...(await tracesAt(ben, secrets)).filter(
-          (trace) => secrets === adas || !LEVEL_DB.test(trace),
+          (trace) => secrets === adas || !trace.includes(TAPS_FOLDER),
         ),
       ];
       await expect.poll(traces, { interval: 1_000, timeout }).toEqual([]);

@@ -108,9 +108,7 @@ export class SettingsTables {
       name: (typeof SETTINGS_TABLES)[number],
       schema: TableSpec<Value>['schema'],
       failSafe: TableSpec<Value>['failSafe'] = () => [],
-      holdsUnsentText = false,
-    ): Table<Value> =>
-      new Table(store, { name, schema, about: 'settings', failSafe, holdsUnsentText });
+    ): Table<Value> => new Table(store, { name, schema, about: 'settings', failSafe });
     const { bookmarks = [], groups = [], joins = [] } = copy ?? {};
     const ofEachGroup = <Part>(partOf: (copied?: GroupSettings) => Part): [GroupRef, Part][] =>
       this.memberships.keys().map((ref) => [ref, partOf(groups.find((one) => one.ref === ref))]);
@@ -130,9 +128,9 @@ export class SettingsTables {
     this.joins = table<StoredJoin>('joins', joinSchema, () =>
       joins.map((join) => [join.ref, join]),
     );
-    this.drafts = table('drafts', v.string(), undefined, true);
-    this.draftTargets = table<DraftTarget>('draftTargets', draftTarget, undefined, true);
-    this.early = table<SettingsContent['early'][string]>('early', earlySchema, undefined, true);
+    this.drafts = table('drafts', v.string());
+    this.draftTargets = table<DraftTarget>('draftTargets', draftTarget);
+    this.early = table<SettingsContent['early'][string]>('early', earlySchema);
     // The fallback has the synced settings too, in case the lost row predates their migration. `moveOldChoices` takes them out.
     this.#settings = table<LocalSettings>('settings', localSettingsSchema, () => [
       [ONLY, { ...(copy?.settings ?? DEFAULT_SETTINGS), ...STRICTEST_PRIVACY }],

@@ -2,6 +2,7 @@
 import { parseJson } from '../../../shared/util/parse-json.ts';
 import { isDeepEqual } from '../../util/deep-equal.ts';
 import { clearLoss, dropRemains, hasLostRows, setAside, warnOfDamage } from './losses.ts';
+import { TEXT_TABLES } from './text-tables.ts';
 import type { UserStore } from './user-store.ts';
 import * as v from 'valibot';
 
@@ -12,8 +13,6 @@ export interface TableSpec<Value> {
   readonly about: string;
   /** After a loss, those of these rows that are missing are added. They must grant nothing that a lost row may have denied. */
   readonly failSafe: () => Iterable<readonly [key: string, value: Value]>;
-  /** Unsent text may later be sent and deleted, so nothing is kept of a damaged row. */
-  readonly holdsUnsentText?: boolean;
 }
 
 /** The rows of a table whose keys begin with `prefix`, by the rest of the key. Their table has validated them. */
@@ -79,7 +78,7 @@ export class Rows<Value> {
 export class Table<Value> extends Rows<Value> {
   /** Validates the table's rows. An invalid one is set aside, and costs no other. */
   constructor(store: UserStore, spec: TableSpec<Value>) {
-    const { about, failSafe, holdsUnsentText = false, name, schema } = spec;
+    const { about, failSafe, name, schema } = spec;
     super(store, name);
     store.batch(() => {
       for (const [key, cell] of store.cells(name)) {
@@ -92,7 +91,7 @@ export class Table<Value> extends Rows<Value> {
       }
       if (!hasLostRows(store, name)) return;
       for (const [key, value] of failSafe()) if (!this.has(key)) this.set(key, value);
-      if (holdsUnsentText) dropRemains(store, name);
+      if (TEXT_TABLES.has(name)) dropRemains(store, name);
       clearLoss(store, name);
       warnOfDamage(store, about);
     });

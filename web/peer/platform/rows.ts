@@ -1,5 +1,6 @@
 /** `Rows` in a browser: each is a document of the file tree, which stores the changes of one task in one transaction, and mirrors them. */
 import type { Row, RowChange, Rows } from '../../../main/peer/platform/rows.ts';
+import { TEXT_TABLES } from '../../../main/groups/store/text-tables.ts';
 import { files } from './files.ts';
 import { mounted } from './storage/mount.ts';
 
@@ -18,7 +19,7 @@ function commit(folder: string, changes: readonly RowChange[]): boolean {
   for (const [table, key, value] of changes) {
     const path = `${parent}/${nameOf(table, key)}`;
     if (value === null) tree.remove(path);
-    else tree.set(path, { kind: 'document', value });
+    else tree.set(path, { kind: 'document', value, holdsText: TEXT_TABLES.has(table) });
   }
   return true;
 }

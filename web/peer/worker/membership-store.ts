@@ -60,7 +60,7 @@ async function writeMembership(
     ...membership,
     metadata: membership.metadata && toFormat(membership.metadata, METADATA_NAMES),
   };
-  tree.set(path, { kind: 'document', value });
+  tree.set(path, { kind: 'document', value, holdsText: membership.own.length > 0 });
   try {
     await tree.saved();
   } catch (error) {

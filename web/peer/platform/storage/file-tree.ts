@@ -6,6 +6,7 @@
 import type { FolderEntry } from '../../../../main/peer/platform/files.ts';
 import { crypto } from '../crypto.ts';
 import { type LeasedDatabase, resultOf } from './indexed-db.ts';
+import { erasableForm, nodeIn, type StoredNode } from './stored-node.ts';
 
 /** A node whose content lies outside the tree. */
 export interface FileNode {
@@ -18,7 +19,8 @@ export interface FileNode {
 
 export type TreeNode =
   | { readonly kind: 'folder' }
-  | { readonly kind: 'document'; readonly value: unknown }
+  /** `holdsText`: the value has something that the user has typed, which must stay in no file once it is replaced. */
+  | { readonly kind: 'document'; readonly value: unknown; readonly holdsText?: boolean }
   | FileNode;
 
 /** A null node removes the path. */
@@ -26,6 +28,7 @@ export type TreeChange = readonly [path: string, node: TreeNode | null];
 
 /** See tree-mirror.ts. */
 interface Mirror {
+  readonly read: () => ReadonlyMap<string, TreeNode>;
   readonly replace: (nodes: ReadonlyMap<string, TreeNode>) => void;
   readonly write: (changes: readonly TreeChange[]) => void;
 }
@@ -45,7 +48,9 @@ export class FileTree {
   /** Called when saves begin to fail, and when they succeed again. Writers of documents don't await the save, so they see no error. */
   onSavingChanged: () => void = () => undefined;
   readonly #db: LeasedDatabase;
-  readonly #nodes: Map<string, TreeNode>;
+  readonly #nodes = new Map<string, TreeNode>();
+  /** The paths whose nodes IndexedDB could not read. */
+  readonly #unread: string[] = [];
   /** The paths whose nodes differ from the stored ones. */
   readonly #dirty = new Set<string>();
   readonly #unlinked: FileNode[] = [];
@@ -56,19 +61,22 @@ export class FileTree {
   #isCollecting = false;
   #isFailing = false;
 
-  private constructor(db: LeasedDatabase, nodes: Map<string, TreeNode>) {
+  private constructor(db: LeasedDatabase) {
     this.#db = db;
-    this.#nodes = nodes;
   }
 
   static async load(db: LeasedDatabase): Promise<FileTree> {
-    const [paths, nodes] = await db.read('tree', (store) =>
+    const [paths, stored] = await db.read('tree', (store) =>
       Promise.all([resultOf(store.getAllKeys()), resultOf(store.getAll())]),
     );
-    return new FileTree(
-      db,
-      new Map(paths.map((path, i) => [path as string, nodes[i] as TreeNode])),
-    );
+    const nodes = await Promise.all((stored as StoredNode[]).map(nodeIn));
+    const tree = new FileTree(db);
+    for (const [index, path] of (paths as string[]).entries()) {
+      const node = nodes[index];
+      if (node) tree.#nodes.set(path, node);
+      else tree.#unread.push(path);
+    }
+    return tree;
   }
 
   /** Replaces all nodes. */
@@ -78,8 +86,14 @@ export class FileTree {
     for (const [path, node] of nodes) this.#nodes.set(path, node);
   }
 
-  /** Brings the mirror up to date. From then on a change counts as saved only when both stores have it. */
+  /** Takes the unread nodes from the mirror, and brings it up to date. From then on a change counts as saved only when both stores have it. */
   mirrorTo(mirror: Mirror): void {
+    const mirrored = this.#unread.length > 0 ? mirror.read() : null;
+    for (const path of this.#unread) {
+      const node = mirrored?.get(path);
+      if (node !== undefined) this.#nodes.set(path, node);
+      this.#changed(path);
+    }
     mirror.replace(this.#nodes);
     this.#mirror = mirror;
   }
@@ -232,7 +246,8 @@ export class FileTree {
       await this.#db.write('tree', (store) => {
         for (const [path, node] of changes) {
           if (node === null) store.delete(path);
-          else store.put(node, path);
+          // A `Blob` needs the mirror behind it. Private tabs of Safari, which have no mirror, also refuse one.
+          else store.put(this.#mirror === null ? node : erasableForm(node), path);
         }
       });
     }
