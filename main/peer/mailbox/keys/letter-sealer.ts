@@ -52,10 +52,10 @@ export class LetterSealer {
     const { current } = mailStore.weeklyKeys;
     const sealer = this.#sealerOf(current);
     const hasRecords = !isBare(letter);
-    // Stored mail keys may lack a weekly key, until their device runs again.
+    // A device that has named no weekly key is left out. It asks for a refill, and so names one.
     const boxesOf = (some: readonly MailDevice[]): readonly string[] =>
       hasRecords
-        ? [current.box, ...some.map((device) => mailStore.weeklyKeyOf(device) ?? device.box)]
+        ? [current.box, ...some.flatMap((device) => mailStore.weeklyKeyOf(device) ?? [])]
         : [keys.box, ...some.map(({ box }) => box)];
     await sealer.prepare(boxesOf(devices));
     if (hasRecords) {

@@ -156,7 +156,7 @@ export class WeeklyKeys {
   }
 }
 
-/** Empty if the file is missing or damaged. */
+/** Empty if the file is missing, damaged or unreadable. It is replaced then, since keys that stayed behind would never be erased. */
 export async function readWeeklyKeys(folder: string): Promise<readonly WeeklyKey[]> {
   const text = await files.readText(files.join(folder, WEEKLY_KEYS_FILE)).catch(() => '');
   const parsed = v.safeParse(v.object({ keys: v.array(KEY) }), parseJson(text));
