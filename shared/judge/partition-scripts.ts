@@ -80,11 +80,24 @@ const disturb: Scene = (plan, at) => {
   return forMs;
 };
 
+/** The leader numbers texts while messages are late, and is cut off as it delivers one. Its old messages arrive after its newer ones. */
+const cutOffLate: Scene = (plan, at) => {
+  const { highest, lower, random } = plan;
+  const forMs = 3_000;
+  plan.add(at, { kind: 'noise', noise: 'late', percent: 40, between: null, forMs: 700 });
+  for (let count = 4; count > 0; count--) plan.write(at + random.between(300, 700), highest);
+  const after = { deed: 'delivers', among: [highest], skips: random.below(3), delayMs: 0 } as const;
+  // A crash, unlike a split, lets the messages that are under way arrive.
+  plan.add(at, { kind: 'crash', peer: highest, forMs: 2_500, lossPercent: 0 }, after);
+  plan.write(at, random.pick(lower), { ...after, delayMs: 100 });
+  return forMs;
+};
+
 export function mixScenes(plan: PlanBuilder): void {
   const { random } = plan;
   let at = FAULTS_FROM_MS;
   for (let count = random.between(2, 4); count > 0; count--) {
-    const scene = random.pick([splitAnyhow, cutOffLeader, cutOffLeader, crashAnybody, disturb]);
+    const scene = random.pick([splitAnyhow, cutOffLeader, cutOffLeader, crashAnybody, disturb, cutOffLate]);
     const forMs = scene(plan, at);
     // A scene overlaps the next one, or leaves the group a moment to recover.
     at += random.chance(0.4) ? random.below(forMs) : forMs + random.below(1_500);
