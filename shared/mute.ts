@@ -1,5 +1,7 @@
-/** Which messages notify, on the desktop and by push: a group's notification level, overridden for a while by a timed mute. */
+/** Which messages notify, on the desktop and by push: the levels of a group and its topics, a timed mute, and quiet hours. */
+import type { TopicId } from './model.ts';
 import { DAY_MS, HOUR_MS } from './util/durations.ts';
+import { wallTimeOf } from './util/zones.ts';
 
 /** Notification level: none, mentions and replies only, or all messages. */
 export type NotificationLevel = 'off' | 'calls' | 'all';
@@ -27,7 +29,31 @@ export function notificationLevelAt(mute: StoredMute, now: number): Notification
   return isMutedForNow(mute, now) ? 'off' : mute.notificationLevel;
 }
 
-/** `isMention`: the message mentions the user, or replies to one of their messages. */
-export function notifies(level: NotificationLevel, isMention: boolean): boolean {
-  return level === 'all' || (level === 'calls' && isMention);
+/** The topics for which the user has chosen a level. The others have the group's. */
+export type TopicLevels = Readonly<Record<TopicId, NotificationLevel>>;
+
+export interface Levels {
+  /** The group's. A group that is `off` is silent in all its topics. */
+  readonly level: NotificationLevel;
+  readonly topicLevels?: TopicLevels | undefined;
+}
+
+/** `isMention`: see `isImportant`. */
+export function notifies(
+  { level, topicLevels = {} }: Levels,
+  { isMention, topic }: { readonly isMention: boolean; readonly topic?: TopicId | undefined },
+): boolean {
+  const own = topic !== undefined && Object.hasOwn(topicLevels, topic) ? topicLevels[topic] : level;
+  return level !== 'off' && (own === 'all' || (own === 'calls' && isMention));
+}
+
+/** Two times of day, such as `22:00-07:00`. The second is not quiet any more. The empty text stands for none. */
+export const QUIET_HOURS = /^(?:(?:[01]\d|2[0-3]):[0-5]\d-(?:[01]\d|2[0-3]):[0-5]\d)?$/;
+
+/** No message rings in quiet hours, also not afterwards. */
+export function isQuiet(quietHours: string | undefined, now: number, zone: string): boolean {
+  if (!quietHours) return false;
+  const [from = '', until = ''] = quietHours.split('-');
+  const time = new Date(wallTimeOf(now, zone)).toISOString().slice(11, 16);
+  return from <= until ? from <= time && time < until : from <= time || time < until;
 }

@@ -7,31 +7,44 @@ import { t } from './i18n/texts.ts';
 import { plainOwnText } from './markup/plain-text.ts';
 import { beginningOf } from './markup/spoilers.ts';
 import { isMentioned } from './mentions.ts';
-import type { Mention, MessageId, PersonKey } from './model.ts';
-import { type NotificationLevel, notifies } from './mute.ts';
+import type { Mention, MessageId, PersonKey, TopicId } from './model.ts';
+import { type Levels, notifies } from './mute.ts';
 import { withDateLineBelowTitle } from './record/schedule.ts';
 import { bidiIsolate, sanitizeLine } from './util/sanitize-line.ts';
+import { hasOwnWord } from './view/own-words.ts';
 
 /** The most important messages of one group that have a notification of their own. Older ones are counted with the chatter. */
 export const IMPORTANT_MAX = 5;
 /** Longest part of a message that is shown, UTF-16 units. */
 const PREVIEW_LENGTH = 200;
 
+interface Reader {
+  readonly selfPerson: PersonKey;
+  /** See `parseOwnWords`. */
+  readonly words?: readonly string[] | undefined;
+  readonly announcements?: AnnouncementScope | undefined;
+}
+
+/** Whether a message mentions the user, or has one of their words. That counts in any thread. */
+export function callsOn(
+  message: Parameters<typeof isMentioned>[0] & { readonly text: string },
+  { selfPerson, words }: Reader,
+): boolean {
+  return isMentioned(message, selfPerson) || hasOwnWord(message.text, words);
+}
+
 /**
- * Whether a message mentions the user, replies to one of their messages, or is an announcement. An answer that stays in its thread is
+ * Whether a message {@link callsOn} the user, replies to one of their messages, or is an announcement. An answer that stays in its thread is
  * important to those who {@link followersAddedBy | follow} the thread instead, and is no news to anybody else.
  */
 export function isImportant(
-  message: Parameters<typeof isMentioned>[0] & Parameters<typeof isAnnouncement>[0],
-  reader: {
-    readonly selfPerson: PersonKey;
-    readonly announcements?: AnnouncementScope | undefined;
-  },
+  message: Parameters<typeof callsOn>[0] & Parameters<typeof isAnnouncement>[0],
+  reader: Reader,
   parentAuthor: PersonKey | undefined,
 ): boolean {
   const { announcements, selfPerson } = reader;
   return (
-    isMentioned(message, selfPerson) ||
+    callsOn(message, reader) ||
     isAnnouncement(message, announcements) ||
     (parentAuthor === selfPerson && message.mayBeForged !== true)
   );
@@ -53,6 +66,7 @@ export interface NotifiableMessage {
   readonly text: string;
   /** See {@link isImportant}. */
   readonly isMention: boolean;
+  readonly topic?: TopicId | undefined;
   readonly expiresAt?: number;
 }
 
@@ -86,7 +100,7 @@ export function isTagOfGroup(tag: string, group: string): boolean {
 export function notificationsFor(
   group: string,
   { messages, unlisted }: UnreadMessages,
-  { level, previews }: { readonly level: NotificationLevel; readonly previews: boolean },
+  { previews, ...levels }: Levels & { readonly previews: boolean },
 ): readonly MessageNotification[] {
   const notificationOf = (tag: string, all: readonly NotifiableMessage[], further = 0) => {
     const newest = all.at(-1);
@@ -98,11 +112,11 @@ export function notificationsFor(
     ];
     return [{ tag, body: lines.join('\n'), messages: all.map(({ id }) => id), count }];
   };
-  const wanted = messages.filter(({ isMention }) => notifies(level, isMention));
+  const wanted = messages.filter((message) => notifies(levels, message));
   const important = wanted.filter(({ isMention }) => isMention).slice(-IMPORTANT_MAX);
   const chatter = wanted.filter((message) => !important.includes(message));
   return [
-    ...notificationOf(tagOf(group), chatter, notifies(level, false) ? unlisted : 0),
+    ...notificationOf(tagOf(group), chatter, notifies(levels, { isMention: false }) ? unlisted : 0),
     ...important.flatMap((message) => notificationOf(tagOf(group, message.id), [message])),
   ];
 }

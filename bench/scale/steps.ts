@@ -37,7 +37,7 @@ export async function measureTopics(count: number, checkout?: string): Promise<v
       app.request('markRead', { topic: other, seq: 100 * count }),
     );
     await app.step('a rename', () => app.request('renameTopic', { topic, name: 'Trip' }));
-    await app.step('a mute', () => app.request('muteTopic', { topic, isMuted: true }));
+    await app.step('a mute', () => app.request('setTopicLevel', { topic, level: 'calls' }));
   });
 }
 

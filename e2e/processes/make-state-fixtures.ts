@@ -88,7 +88,7 @@ test('everyday state: drafts, labels, a block, synced choices, a series, applica
   const choose = (app: TestApp, choices: object): void =>
     app.store.saveSettings({ ...app.store.settings(), ...choices });
   await ada.untilSettled('Club');
-  await ada.request('muteTopic', { group, topic: topics.trips, isMuted: true });
+  await ada.request('setTopicLevel', { group, topic: topics.trips, level: 'calls' });
   choose(tablet, { readReceipts: false });
   await tablet.quit();
   await tablet.start();

@@ -100,7 +100,7 @@ test('threads and topics with their read marks, a changed series, a safety check
 
   // Ada reads on without the muted topic, and later reads one of two topics alone.
   await ada.request('markRead', { group, seq: await shownSeq() });
-  await ada.request('muteTopic', { group, topic: topics.trips, isMuted: true });
+  await ada.request('setTopicLevel', { group, topic: topics.trips, level: 'calls' });
   await say('To the island?', { topic: topics.trips });
   await ada.request('markRead', { group, seq: await shownSeq() });
   await say('The paint is dry.', inBoats);

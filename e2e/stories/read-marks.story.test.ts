@@ -120,7 +120,7 @@ test.each([2, 3])(
       const topic = oneOf(topics);
       const isMuted = !muted.delete(topic);
       if (isMuted) muted.add(topic);
-      await state.muteTopic({ topic, isMuted });
+      await state.setTopicLevel({ topic, level: isMuted ? 'calls' : null });
     }
     function readTopic(state) {
       const topic = oneOf(topics);

@@ -102,7 +102,7 @@ test('a muted topic stays out of the view of all topics and unread, and its ment
   await read(ben);
   const group = ben.group('Club');
   const [{ id: topic }] = group.lastStatus.topics;
-  await group.readTracker.state.muteTopic({ topic, isMuted: true });
+  await group.readTracker.state.setTopicLevel({ topic, level: 'calls' });
   const build = await say(ada, 'Build 2', { topic });
   await say(ada, '@Ben broke it', { topic });
   await say(ada, 'Lunch?');
@@ -116,7 +116,7 @@ test('a muted topic stays out of the view of all topics and unread, and its ment
   expect(await readerCountOf(ada, build)).toBe(0);
   await read(ben, topic);
   expect([group.card().unread, await readerCountOf(ada, build)]).toEqual([0, 1]);
-  await group.readTracker.state.muteTopic({ topic, isMuted: false });
+  await group.readTracker.state.setTopicLevel({ topic, level: null });
   expect(textsOf(ben)).toEqual(['Build 1', 'Build 2', '@Ben broke it', 'Lunch?']);
 });
 
@@ -130,7 +130,8 @@ async function mutedTopics(count: number) {
   await advance(2_000);
   await read(ben);
   const group = ben.group('Club');
-  for (const topic of topics) await group.readTracker.state.muteTopic({ topic, isMuted: true });
+  for (const topic of topics)
+    await group.readTracker.state.setTopicLevel({ topic, level: 'calls' });
   const builds = [];
   for (const topic of topics) builds.push(await say(ada, 'Build', { topic }));
   await say(ada, 'Lunch?');
@@ -142,7 +143,7 @@ test('nothing in a muted topic counts as read before it is opened, with many of 
   const { ada, ben, builds, group, topics } = await mutedTopics(20);
   const readers = () => Promise.all(builds.map((build) => readerCountOf(ada, build)));
   expect(await readers()).not.toContain(1);
-  await group.readTracker.state.muteTopic({ topic: topics[0], isMuted: false });
+  await group.readTracker.state.setTopicLevel({ topic: topics[0], level: null });
   await say(ada, 'Tea?');
   const seq = group.lastStatus.commit;
   group.readTracker.state.markRead({ seq, shown: { [NO_TOPIC]: seq } });

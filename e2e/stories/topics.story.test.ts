@@ -46,8 +46,8 @@ test('a change in one topic is counted for that topic alone, and sends no other 
     () => say('Trip', '@Ben, hi'),
     () => state.markRead({ topic: trip.id, seq: group.lastStatus.commit }),
     () => topics.renameTopic({ topic: trip.id, name: 'Tour' }),
-    () => state.muteTopic({ topic: trip.id, isMuted: true }),
-    () => state.muteTopic({ topic: trip.id, isMuted: false }),
+    () => state.setTopicLevel({ topic: trip.id, level: 'calls' }),
+    () => state.setTopicLevel({ topic: trip.id, level: null }),
     () => say('Races'),
   ]) {
     const before = screen;
@@ -82,7 +82,7 @@ test('a topic is marked while a mention in it is unread, also if it is muted, an
     valueOf(await messages.sendText({ text: 'Hi', topic: { name } }));
   await advance(2_000);
   const [trip, food] = group.lastStatus.topics.map(({ id }) => id);
-  await state.muteTopic({ topic: food, isMuted: true });
+  await state.setTopicLevel({ topic: food, level: 'calls' });
   valueOf(await messages.sendText({ text: '@Ben, soup?', topic: { name: 'Food' } }));
   await advance(2_000);
   const { mentioned, unread } = group.topicUnread;

@@ -916,7 +916,7 @@ describe('an open group', () => {
     const topics = [trip, food].map((id) => ({ id, name: id, by: keyOf(2), isClosed: false }));
     fakePeer.status = (commit) => ({ ...statusAt(commit), topics });
     const group = manager.get(await openGroup());
-    await group?.readTracker.state.muteTopic({ topic: food, isMuted: true });
+    await group?.readTracker.state.setTopicLevel({ topic: food, level: 'calls' });
     const assigned = [trip, food].flatMap((topic, i) => {
       const assignment = entryAt(2 * i + 1, {
         author: keyOf(2),

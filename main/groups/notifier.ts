@@ -6,9 +6,10 @@
 import { describeListNotification } from '../../shared/i18n/row-text.ts';
 import { locale, t } from '../../shared/i18n/texts.ts';
 import type { GroupRef, ListNotice, Settings } from '../../shared/ipc/contract.ts';
+import type { ListedMessage } from '../../shared/ipc/overview.ts';
 import type { PersonView } from '../../shared/ipc/people.ts';
 import type { MessageId } from '../../shared/model.ts';
-import type { NotificationLevel } from '../../shared/mute.ts';
+import { isQuiet, type NotificationLevel, type TopicLevels } from '../../shared/mute.ts';
 import {
   type MessageNotification,
   notificationsFor,
@@ -19,7 +20,7 @@ import {
 import { describeStart, type Reminder } from '../../shared/reminders.ts';
 import { sanitizeLine } from '../../shared/util/sanitize-line.ts';
 import { ownZone } from '../../shared/util/zones.ts';
-import { Timeouts } from '../util/clock.ts';
+import { Timeouts, wallNow } from '../util/clock.ts';
 import { InvitationThrottle } from './invitation-throttle.ts';
 
 /** A message that is new, or has become important, since the group's last update. */
@@ -41,6 +42,7 @@ export interface NotifiedGroup {
 }
 
 export interface GroupUpdate extends NotifiedGroup, UnreadMessages {
+  readonly topicLevels?: TopicLevels;
   readonly arrivals: readonly Arrival[];
   /** Another of the user's devices is online in the group. */
   readonly hasOtherDeviceOnline: boolean;
@@ -74,10 +76,10 @@ export interface NotifierDeps {
 }
 
 /**
- * Why an unread message is in no notification: it came while on screen, or it waits for the end of a catch-up, for the user to read it on
+ * Why an unread message is in no notification: it came while on screen or in quiet hours, or it waits for the end of a catch-up, for the user to read it on
  * another device, or for the throttle.
  */
-type Withholding = 'seen' | 'missed' | 'held' | 'queued';
+type Withholding = 'seen' | 'quiet' | 'missed' | 'held' | 'queued';
 
 interface GroupState {
   update: GroupUpdate;
@@ -132,10 +134,13 @@ export class Notifier {
     const isInUse =
       this.#lastReadWhere === null ? this.#deps.isFocused() : this.#lastReadWhere === 'here';
     const isOnScreen = arrivals.length > 0 && this.#isOnScreen(group);
+    const isQuietNow =
+      arrivals.length > 0 && isQuiet(this.#deps.settings().quietHours, wallNow(), ownZone());
     const held: MessageId[] = [];
     for (const { id, isInOtherTopic, isInThread, wasSentWhileOffline } of arrivals) {
+      if (isQuietNow) state.withheld.set(id, 'quiet');
       // An open thread marks its answer as read before the hold ends.
-      if (isOnScreen && isInThread === true) held.push(id);
+      else if (isOnScreen && isInThread === true) held.push(id);
       else if (isOnScreen && !isInOtherTopic) state.withheld.set(id, 'seen');
       else if (wasSentWhileOffline) this.#addMissed(state, id);
       else if (hasOtherDeviceOnline && !isInUse) held.push(id);
@@ -188,9 +193,24 @@ export class Notifier {
     this.#ringNotice({ tag: tagOf(group, `list ${message}`), group, title, body, message });
   }
 
-  /** A list that is deleted or hidden takes its notice along. */
+  /** Reminds of a saved message. The user has asked for that, so no level and no quiet hour holds it back. */
+  onMessageReminder(
+    { group, title }: NotifiedGroup,
+    { author, expiresAt, id, text }: ListedMessage,
+  ): void {
+    const mayOutlast = this.#deps.mayBeSuspended === true && expiresAt !== undefined;
+    const { notice } = t.events.reminder;
+    const body =
+      this.#deps.settings().notificationPreviews && !mayOutlast
+        ? `${notice} · ${sanitizeLine(author)}: ${previewOf(text)}`
+        : notice;
+    this.#ringNotice({ tag: tagOf(group, `saved ${id}`), group, title, body, message: id });
+  }
+
+  /** A message that is deleted or hidden takes its notices along. */
   onMessageRemoved(ref: GroupRef, message: MessageId): void {
     this.hideNotice(ref, `list ${message}`);
+    this.hideNotice(ref, `saved ${message}`);
   }
 
   /** Notifies of an invite request. */
@@ -314,7 +334,7 @@ export class Notifier {
   }
 
   #wanted({ update, withheld }: GroupState): readonly MessageNotification[] {
-    const { group, notificationLevel, unlisted } = update;
+    const { group, notificationLevel, topicLevels, unlisted } = update;
     const { notificationPreviews: previews, notifications } = this.#deps.settings();
     const messages = update.messages
       .filter(({ id }) => !withheld.has(id))
@@ -324,7 +344,7 @@ export class Notifier {
           : message,
       );
     const level = notificationLevel ?? notifications;
-    return notificationsFor(group, { messages, unlisted }, { level, previews });
+    return notificationsFor(group, { messages, unlisted }, { level, topicLevels, previews });
   }
 
   /** Tells the host what has changed. The notifications of the messages in `due` ring; returns whether there were any. */

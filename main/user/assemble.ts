@@ -1,5 +1,6 @@
 /** The composition root of a user's groups, for the desktop app and for a browser's worker. */
 import { DraftManager } from '../groups/draft-manager/draft-manager.ts';
+import { ReminderClock } from '../groups/overview/reminder-clock.ts';
 import { GroupManager, type GroupManagerDeps } from '../groups/group-manager.ts';
 import { Labels } from './people/labels.ts';
 import { UserServices, type UserServicesDeps } from './user-services.ts';
@@ -31,6 +32,7 @@ export function assembleGroups(
   const drafts = new DraftManager({ manager, settingsStore: deps.settingsStore });
   const user = new UserServices({ ...deps, drafts, labels, manager });
   manager.subscribe(user);
+  manager.subscribe(new ReminderClock(manager, deps.notifier));
   drafts.subscribe(user);
   return { manager, drafts, user };
 }

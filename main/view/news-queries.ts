@@ -1,7 +1,7 @@
 /** A view's queries for what is new to the user, or concerns them: unread messages, unread threads, and mentions. */
 import { isMentioned } from '../../shared/mentions.ts';
 import type { MessageId, PersonKey, Seq } from '../../shared/model.ts';
-import { isImportant } from '../../shared/notifications.ts';
+import { callsOn, isImportant } from '../../shared/notifications.ts';
 import {
   FLOOR,
   isRead,
@@ -124,9 +124,7 @@ export class NewsQueries {
     const toEverybody = this.#unread
       .toEverybodyInThreads(request, from)
       .flatMap((rowIndex) => (unread.includes(rowIndex) ? [] : this.#view.rows(rowIndex, 1)))
-      .filter(
-        (row) => !isRead(request, row) && row.kind === 'text' && isMentioned(row, selfPerson),
-      );
+      .filter((row) => !isRead(request, row) && row.kind === 'text' && callsOn(row, request));
     const answers = [...this.#view.rowsAt(unread.slice(-UNREAD_MAX)), ...toEverybody];
     const findInTopic = this.#unread.finderFor(request, UNREAD_MAX, 'last');
     const inMuted = muted.flatMap((topic) => {

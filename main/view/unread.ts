@@ -22,8 +22,9 @@ import {
 } from './stored-row.ts';
 import { countedFor } from './topics-table.ts';
 import type { UnreadQuery } from './view-messages.ts';
+import type { SearchIndex } from './search/search-index.ts';
 
-/** An unread message, and whether it can be a mention, a reply or an announcement. */
+/** An unread message, and whether it can be important. */
 export type UnreadColumns = [rowIndex: RowIndex, refers: 0 | 1, seq: Seq];
 
 /** The seq up to which a query takes a place as read. */
@@ -34,9 +35,17 @@ export function readToIn(query: UnreadQuery, place: PlaceKey): Seq {
 export class UnreadRows {
   readonly #sql: ReturnType<typeof prepare>;
   readonly #rowIndexOf: (seq: Seq) => RowIndex;
+  readonly #search: Pick<SearchIndex, 'rowsThatMayHave'>;
+  /** One query may ask for each of a thousand topics. */
+  readonly #worded = new WeakMap<readonly string[], string>();
 
   /** `rowIndexOf` returns the first row at or after a seq. */
-  constructor(db: SqlDatabase, rowIndexOf: (seq: Seq) => RowIndex) {
+  constructor(
+    db: SqlDatabase,
+    rowIndexOf: (seq: Seq) => RowIndex,
+    search: Pick<SearchIndex, 'rowsThatMayHave'>,
+  ) {
+    this.#search = search;
     this.#sql = prepare(db);
     this.#rowIndexOf = rowIndexOf;
   }
@@ -89,13 +98,13 @@ export class UnreadRows {
     return oldest?.[2] ?? Infinity;
   }
 
-  /** The last answers from a row index on that stay in their threads and may mention everybody. The threads' read marks are not applied. */
+  /** The last answers from a row index on that stay in their threads and may mention everybody, or have one of the user's words. The threads' read marks are not applied. */
   toEverybodyInThreads(query: UnreadQuery, next: RowIndex): readonly RowIndex[] {
     const common = this.#parametersOf({ ...query, sentElsewhere: undefined }, UNREAD_MAX);
     return (this.#sql.toEverybody.all({ ...common, next }) as UnreadColumns[]).map(([at]) => at);
   }
 
-  /** The last unread messages of a muted topic that may mention the user, however many others have followed. */
+  /** The last unread messages of a muted topic that may call on the user, however many others have followed. */
   mentionsInMuted(query: UnreadQuery, topic: TopicId): readonly UnreadColumns[] {
     const next = this.#rowIndexOf(readToIn(query, topic) + 1);
     const common = this.#parametersOf(query, UNREAD_MAX);
@@ -111,11 +120,24 @@ export class UnreadRows {
       selfPerson: keyBytes(selfPerson),
       except: idsAsJson(except),
       announcing: JSON.stringify(query.announcements?.topics ?? []),
+      worded: this.#wordedRowsOf(query),
       readByAuthor: JSON.stringify(query.readByAuthor ?? {}).replaceAll('-', ''),
       blocked: JSON.stringify(query.blocked ?? []),
       from: this.#rowIndexOf(readToIn(query, TOPICS_FLOOR) + 1),
       limit,
     };
+  }
+
+  /** As JSON, the rows above the floor of the marks that may have one of the user's words. */
+  #wordedRowsOf(query: UnreadQuery): string {
+    const { words = [] } = query;
+    if (words.length === 0) return '[]';
+    const from = this.#rowIndexOf(readToIn(query, FLOOR) + 1);
+    const json =
+      this.#worded.get(words) ??
+      JSON.stringify(this.#search.rowsThatMayHave(words, from, UNREAD_MAX));
+    this.#worded.set(words, json);
+    return json;
   }
 
   /** Each author's newest message up to this seq. */
@@ -130,7 +152,9 @@ export function idsAsJson(ids: readonly MessageId[]): string {
   return JSON.stringify(ids).replaceAll('-', '');
 }
 
-const MAY_MENTION_OR_REPLY = `coalesce(thread IS NOT NULL OR EXISTS (SELECT 1 FROM mentions WHERE place = rows.place)
+const WORDED = 'SELECT value FROM json_each(@worded)';
+
+const MAY_MENTION_OR_REPLY = `coalesce(place IN (${WORDED}) OR thread IS NOT NULL OR EXISTS (SELECT 1 FROM mentions WHERE place = rows.place)
   OR topic IN (SELECT value FROM json_each(@announcing)), 0)`;
 
 /**
@@ -195,14 +219,14 @@ function prepare(db: SqlDatabase) {
     toEverybody: ordered(
       othersIn(
         'rows',
-        `place IN (SELECT place FROM mentions WHERE person = x'' AND place >= +@next) AND +${STAYS_IN_THREAD}`,
+        `place IN (SELECT place FROM mentions WHERE person = x'' AND place >= +@next UNION ${WORDED} WHERE value >= +@next) AND +${STAYS_IN_THREAD}`,
       ),
       'DESC',
     ),
     mentionsIn: ordered(
       othersIn(
         'rows',
-        `place IN (SELECT place FROM mentions WHERE person IN (x'', @selfPerson) AND place >= +@next) AND +topic = @topic`,
+        `place IN (SELECT place FROM mentions WHERE person IN (x'', @selfPerson) AND place >= +@next UNION ${WORDED} WHERE value >= +@next) AND +topic = @topic`,
       ),
       'DESC',
     ),

@@ -121,7 +121,7 @@ export class ViewDatabase {
       topics: new TopicsTable(db),
       search: new SearchIndex(db, () => this.#state.indexed),
     };
-    this.#unread = new UnreadRows(db, (seq) => this.rowIndexOf(seq));
+    this.#unread = new UnreadRows(db, (seq) => this.rowIndexOf(seq), this.#tables.search);
     this.#counts = new PlaceUnreadCounts(db, this.#unread, this.#tables.topics);
     this.archives = new ArchiveIndex(db);
     this.news = new NewsQueries(this, this.#tables, this.#unread, this.#counts);

@@ -254,6 +254,8 @@ export interface UnreadQuery extends Partial<ReadMarks> {
   /** The view of all topics leaves these out. */
   readonly muted?: readonly TopicId[];
   readonly announcements?: AnnouncementScope | undefined;
+  /** See `parseOwnWords`. */
+  readonly words?: readonly string[] | undefined;
   /** Only the messages of this topic. */
   readonly topic?: TopicId;
 }

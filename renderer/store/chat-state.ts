@@ -10,6 +10,7 @@ import type {
   GroupSnapshot,
   ListNotice,
   PresenceView,
+  MessageReminders,
   TopicUnreadState,
 } from '../../shared/ipc/contract.ts';
 import type { PersonInGroup } from '../../shared/ipc/people.ts';
@@ -73,6 +74,7 @@ export type DialogState =
   /** The timer of the group's messages, optionally with the time that followed `/disappear`. */
   | { readonly kind: 'disappear'; readonly typed?: string }
   | { readonly kind: 'topic' | 'topics' }
+  | { readonly kind: 'reminder'; readonly message: MessageId }
   | { readonly kind: 'rename-topic'; readonly topic: TopicId }
   | ({ readonly kind: 'add-option' | 'close-list' | 'list-result' } & ShownList)
   | ({ readonly kind: 'move-event' | 'cancel-event' } & ShownList)
@@ -214,6 +216,7 @@ export interface ChatState {
   /** The user's safety checks on this device. `hasShield` says what they prove. */
   readonly comparisons: readonly Comparison[];
   readonly bookmarks: ReadonlySet<MessageId>;
+  readonly reminders: MessageReminders;
   readonly attention: AttentionState;
   /** The message that this window sent last; null before the first. */
   readonly lastSent: MessageId | null;

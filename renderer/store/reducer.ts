@@ -122,6 +122,7 @@ const NO_GROUP = {
   deliveries: [],
   comparisons: [],
   bookmarks: new Set<MessageId>(),
+  reminders: {},
   attention: INITIAL_ATTENTION,
   lastSent: null,
   destination: null,
@@ -203,6 +204,8 @@ function stateAfter(state: ChatState, event: ChatEvent): ChatState {
       return { ...state, listNotice: event.payload };
     case 'bookmarks-changed':
       return { ...state, bookmarks: new Set(event.payload) };
+    case 'reminders-changed':
+      return { ...state, reminders: event.payload };
     case 'notification-clicked':
       return applyJumpToMessage(state, event.payload);
     case 'fields-set': {
@@ -415,6 +418,7 @@ function applySnapshot(
       ...(isSameGroup && keptAttention(state, snapshot)),
     },
     bookmarks: new Set(snapshot.bookmarks),
+    reminders: snapshot.reminders ?? NO_GROUP.reminders,
     searchRequest,
     ...(isSamePlace && { thread, threadRoot, threadScrollRequest }),
     ...(conversation !== loaded && { files, referencedRows }),

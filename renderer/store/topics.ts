@@ -11,8 +11,10 @@ import type { PeerStatus } from '../../shared/status/peer.ts';
 
 const NO_TOPICS: readonly TopicView[] = [];
 
-/** The most topics that the sidebar lists, so that the other groups stay in sight. */
-export const FEATURED_TOPICS_MAX = 12;
+/** So many topics are featured also where there is no room for them. */
+export const FEATURED_TOPICS_MIN = 12;
+
+const NOTHING_STARRED: readonly TopicId[] = [];
 
 const BY_NAME = new Intl.Collator('en', { numeric: true });
 
@@ -55,21 +57,76 @@ export function isTopicMuted(muted: TopicUnreadState['muted'], topic: TopicView)
   return topic.id in muted && topic.isForAnnouncements !== true;
 }
 
+export function starredIn({ app }: Pick<ChatState, 'app'>): readonly TopicId[] {
+  return selectedGroup(app)?.starred ?? NOTHING_STARRED;
+}
+
 /**
- * The topics that get a button of their own, by name. If there are too many, announcement topics are kept first and muted ones last. Neither
- * a message nor an unread count changes the result. If `shown` is not among them it follows them, so that no other moves when it goes.
+ * The topics that always have a button: all starred ones, and then others until there are `room`, both by name. Of the others, announcement
+ * topics are kept first and muted ones last. Neither a message nor an unread count changes the result.
  */
 export function featuredTopics(
   topics: readonly TopicView[],
-  muted: TopicUnreadState['muted'],
-  shown: TopicView | undefined,
+  {
+    muted,
+    starred,
+  }: { readonly muted: TopicUnreadState['muted']; readonly starred: readonly TopicId[] },
+  room: number,
 ): readonly TopicView[] {
-  const open = topicsByName(topics).filter((topic) => !isFoldedAway(topic));
+  const sorted = topicsByName(topics);
+  const stars = new Set(starred);
+  const first = sorted.filter(({ id }) => stars.has(id));
+  const open = sorted.filter((topic) => !stars.has(topic.id) && !isFoldedAway(topic));
   const rank = (topic: TopicView): number =>
     topic.isForAnnouncements === true ? 0 : topic.id in muted ? 2 : 1;
-  const kept = new Set(open.toSorted((a, b) => rank(a) - rank(b)).slice(0, FEATURED_TOPICS_MAX));
-  const featured = open.filter((topic) => kept.has(topic));
-  return shown === undefined || kept.has(shown) ? featured : [...featured, shown];
+  const left = Math.max(0, Math.max(room, FEATURED_TOPICS_MIN) - first.length);
+  const kept = new Set(open.toSorted((a, b) => rank(a) - rank(b)).slice(0, left));
+  return [...first, ...open.filter((topic) => kept.has(topic))];
+}
+
+/** The featured topics, and below them the unread ones and the shown one, so that no featured topic moves when those come and go. */
+export function listedTopics(
+  topics: readonly TopicView[],
+  featured: readonly TopicView[],
+  topicUnread: TopicUnreadState,
+  shown: TopicView | undefined,
+): readonly TopicView[] {
+  const isFeatured = new Set(featured);
+  const further = topicsByName(topics).filter(
+    (topic) => !isFeatured.has(topic) && (topic === shown || isUnread(topicUnread, topic)),
+  );
+  return [...featured, ...further];
+}
+
+/** The topic before or after the shown one, among all open ones in the sidebar's order. Null stands for the view of all topics, which is first. */
+export function adjacentTopic(state: ChatState, step: 1 | -1): TopicId | null | undefined {
+  const ids = [
+    null,
+    ...topicsInOrder(state).flatMap((topic) =>
+      isFoldedAway(topic) && topic !== shownTopic(state) ? [] : topic.id,
+    ),
+  ];
+  return ids[ids.indexOf(state.conversation.topic ?? null) + step];
+}
+
+/** The next other topic with unread messages, wrapping around. */
+export function nextUnreadTopic(state: ChatState): TopicId | undefined {
+  const topics = topicsInOrder(state);
+  const at = topics.findIndex(({ id }) => id === state.conversation.topic);
+  const others = [...topics.slice(at + 1), ...topics.slice(0, Math.max(0, at))];
+  return others.find((topic) => isUnread(state.topicUnread, topic))?.id;
+}
+
+function topicsInOrder(state: ChatState): readonly TopicView[] {
+  const stars = new Set(starredIn(state));
+  return topicsByName(topicsIn(state)).toSorted(
+    (a, b) => Number(stars.has(b.id)) - Number(stars.has(a.id)),
+  );
+}
+
+/** A muted topic counts only if it mentions the user. */
+function isUnread({ mentioned, muted, unread }: TopicUnreadState, topic: TopicView): boolean {
+  return topic.id in unread && (topic.id in mentioned || !isTopicMuted(muted, topic));
 }
 
 /** The topics whose name matches, the best match first. */
@@ -79,14 +136,13 @@ export function topicsMatching(topics: readonly TopicView[], query: string): rea
   return NAME_MATCHES.flatMap((match) => sorted.filter((_, at) => matches[at] === match));
 }
 
-/** The sum of these topics' unread messages. A muted topic counts only if it mentions the user. */
+/** The sum of these topics' unread messages. */
 export function unreadAmong(
-  { mentioned, muted, unread }: TopicUnreadState,
+  topicUnread: TopicUnreadState,
   topics: readonly TopicView[],
 ): { readonly unread: number; readonly isMentioned: boolean } {
-  const counted = topics.filter(
-    (topic) => topic.id in unread && (topic.id in mentioned || !isTopicMuted(muted, topic)),
-  );
+  const { mentioned, unread } = topicUnread;
+  const counted = topics.filter((topic) => isUnread(topicUnread, topic));
   return {
     unread: counted.reduce((sum, { id }) => sum + (unread[id] ?? 0), 0),
     isMentioned: counted.some(({ id }) => id in mentioned),

@@ -23,7 +23,7 @@ import {
   selectedGroup,
   titleUnreadCount,
 } from './selectors.ts';
-import { isClosedToUser, shownTopic, topicsIn } from './topics.ts';
+import { adjacentTopic, isClosedToUser, nextUnreadTopic, shownTopic, topicsIn } from './topics.ts';
 import type { NotificationLevel } from '../../shared/mute.ts';
 import type { StateStore } from './state-store.ts';
 
@@ -109,9 +109,12 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
       return app.groups.length > 0;
     case 'next-group':
     case 'previous-group':
-      return app.groups.some(({ isArchived, ref }) => ref !== app.selected && isArchived !== true);
+      return (
+        topicsIn(state).length > 0 ||
+        app.groups.some(({ isArchived, ref }) => ref !== app.selected && isArchived !== true)
+      );
     case 'next-unread':
-      return nextUnread(state) !== null;
+      return nextUnreadTopic(state) !== undefined || nextUnread(state) !== null;
     default:
       return true;
   }
@@ -182,14 +185,19 @@ export function createCommandRunner(
         show(null);
         return;
       case 'next-group':
-        show(adjacentGroup(state.app, 1));
+      case 'previous-group': {
+        const step = command === 'next-group' ? 1 : -1;
+        const topic = adjacentTopic(state, step);
+        if (topic === undefined) show(adjacentGroup(state.app, step));
+        else void actions.selectTopic({ topic });
         return;
-      case 'previous-group':
-        show(adjacentGroup(state.app, -1));
+      }
+      case 'next-unread': {
+        const topic = nextUnreadTopic(state);
+        if (topic === undefined) show(nextUnread(state));
+        else void actions.selectTopic({ topic });
         return;
-      case 'next-unread':
-        show(nextUnread(state));
-        return;
+      }
       case 'search':
         openSearch();
         return;

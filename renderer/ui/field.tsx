@@ -5,8 +5,10 @@ interface FieldProps {
   readonly label: string;
   readonly value: string;
   readonly onChange: (value: string) => void;
+  readonly onBlur?: () => void;
   readonly hint?: ReactNode;
   readonly error?: ReactNode;
+  readonly type?: 'datetime-local' | 'time';
   readonly numeric?: boolean;
   readonly mono?: boolean;
   readonly placeholder?: string;
@@ -27,7 +29,7 @@ export function Field(props: FieldProps) {
         ref={inputRef}
         id={id}
         className={props.mono === true ? 'field-input mono' : 'field-input'}
-        type="text"
+        type={props.type ?? 'text'}
         inputMode={props.numeric === true ? 'numeric' : 'text'}
         autoComplete="off"
         autoCapitalize="off"
@@ -37,6 +39,7 @@ export function Field(props: FieldProps) {
         aria-invalid={error ? true : undefined}
         aria-describedby={describedBy || undefined}
         onChange={(event) => props.onChange(event.target.value)}
+        onBlur={props.onBlur}
       />
       {hint && (
         <p className="field-hint" id={`${id}-hint`}>

@@ -15,7 +15,7 @@ import type {
   TopicId,
   TopicView,
 } from '../model.ts';
-import type { NotificationLevel } from '../mute.ts';
+import type { NotificationLevel, TopicLevels } from '../mute.ts';
 import type { Debt } from '../status/debt.ts';
 import type { PendingMessage } from '../view/pending-message.ts';
 import type { Comparison } from '../safety-check.ts';
@@ -151,6 +151,9 @@ export interface GroupCard extends Blocks {
   readonly notificationLevel: NotificationLevel | null;
   /** The end of a timed mute, milliseconds since 1970; absent once it is over. */
   readonly mutedUntil?: number | undefined;
+  readonly topicLevels?: TopicLevels;
+  /** The topics that the user has starred. */
+  readonly starred?: readonly TopicId[];
   readonly isPinned?: true;
   readonly isArchived?: true;
   /** The user has marked the group as unread, and not opened it since. */
@@ -202,6 +205,9 @@ export interface TopicUnreadState {
   /** In muted topics, only mentions and replies count as unread for the group and notify. */
   readonly muted: Readonly<Record<TopicId, true>>;
 }
+
+/** When the user is to be reminded of each of these saved messages, milliseconds since 1970. */
+export type MessageReminders = Readonly<Record<MessageId, number>>;
 
 /** What has changed in a group's topics. */
 export interface TopicsUpdate {
@@ -553,6 +559,8 @@ export interface GroupSnapshot {
   readonly comparisons: readonly Comparison[];
   /** The group's saved messages; absent if there are none. */
   readonly bookmarks?: readonly MessageId[];
+  /** Absent if there are none. */
+  readonly reminders?: MessageReminders;
   /** Unsent text of the composer in the conversation's topic. */
   readonly draft: string;
   readonly draftTarget: DraftTarget | null;
@@ -664,6 +672,8 @@ interface GroupEvents {
   'list-notice': ListNotice;
   /** The group's saved messages. Replaces the earlier list. */
   'bookmarks-changed': readonly MessageId[];
+  /** Replaces the earlier ones. */
+  'reminders-changed': MessageReminders;
   'error-reported': PeerError;
   /** The user has clicked this message's notification. */
   'notification-clicked': MessageId;

@@ -20,6 +20,9 @@ export interface ListedMessage {
   /** The name of the message's topic; absent without one. */
   readonly topicName?: string;
   readonly writtenAt: number;
+  readonly expiresAt?: number;
+  /** In the list of saved messages: when the user is to be reminded of it. */
+  readonly remindsAt?: number;
   /** The message's current text, truncated after the first highlight and some context. */
   readonly text: string;
   readonly marks: readonly HighlightRange[];

@@ -261,13 +261,19 @@ export const READ_STATE_REQUESTS = {
     { until: integer(0, Number.MAX_SAFE_INTEGER) },
     noResult,
   ),
-  muteTopic: groupRequest('journalled', { topic, isMuted: v.boolean() }, noResult),
+  /** Null for the group's level. */
+  setTopicLevel: groupRequest(
+    'journalled',
+    { topic, level: v.nullable(notificationLevel) },
+    noResult,
+  ),
 };
 
 /** Handled by main/groups/session/group-list-preferences.ts. */
 export const GROUP_LIST_REQUESTS = {
   /** Pinning a group unarchives it. */
   pinGroup: groupRequest('journalled', { isOn: v.boolean() }, noResult),
+  starTopic: groupRequest('journalled', { topic, isOn: v.boolean() }, noResult),
   /** Archiving a group unpins it. */
   archiveGroup: groupRequest('journalled', { isOn: v.boolean() }, noResult),
   /** With `isOn`, marks the group as unread; without, marks all of it as read. */
@@ -278,6 +284,12 @@ export const GROUP_LIST_REQUESTS = {
 export const BOOKMARK_REQUESTS = {
   /** Adds or removes a bookmark. False if there are `BOOKMARKS_MAX` already. */
   bookmarkMessage: groupRequest('journalled', { message, isOn: v.boolean() }, (): boolean => true),
+  /** Saves the message, and reminds of it at that time, or with null no longer. False if it can't be saved. */
+  remindOfMessage: groupRequest(
+    'journalled',
+    { message, at: v.nullable(integer(0, TIME_MAX)) },
+    (): boolean => true,
+  ),
 };
 
 /** Direct chats; handled by main/user/direct/direct-service.ts. */

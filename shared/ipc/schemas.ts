@@ -11,6 +11,8 @@ import { EVENT_TIME_MAX, INTERVALS, OCCURRENCES_MAX, ZONE_NAME } from '../record
 import { LEAD_HOURS } from '../reminders.ts';
 import { TAP_ID } from '../taps.ts';
 import { FILE_QUOTAS_GB, TEXT_SIZES } from './contract.ts';
+import { QUIET_HOURS } from '../mute.ts';
+import { OWN_WORDS_LENGTH_MAX } from '../view/own-words.ts';
 import * as v from 'valibot';
 
 /**
@@ -171,6 +173,11 @@ export const settings = v.strictObject({
   notifications: notificationLevel,
   /** Notifications show the author and the text. */
   notificationPreviews: v.boolean(),
+  /** The words that notify like a mention, as the user has typed them (shared/view/own-words.ts). */
+  ownWords: v.optional(
+    v.pipe(v.string(), v.maxLength(OWN_WORDS_LENGTH_MAX), v.regex(/^[^\p{Cc}\p{Cs}]*$/u)),
+  ),
+  quietHours: v.optional(v.pipe(v.string(), v.regex(QUIET_HOURS))),
   /** How many hours before an event the user is reminded; missing for the default. */
   reminderLead: v.optional(v.picklist(LEAD_HOURS)),
   /** Sends and shows typing indicators. */

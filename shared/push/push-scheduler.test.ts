@@ -81,7 +81,12 @@ test.each([
   [{}, ['0 plain ×1', '0 you ×2', '0 all ×1']],
   [{ level: 'calls' }, ['0 you ×1', '0 all ×1']],
   [{ muted: [''] }, ['0 you ×1', '0 all ×1']],
+  [{ level: 'calls', loud: [''] }, ['0 plain ×1', '0 you ×2', '0 all ×1']],
+  [{ silent: [''] }, []],
   [{ mutedUntil: START + 1 }, []],
+  // The start is at 08:00 UTC.
+  [{ quiet: { hours: '16:00-18:00', zone: 'Asia/Tokyo' } }, []],
+  [{ quiet: { hours: '16:00-18:00', zone: 'UTC' } }, ['0 plain ×1', '0 you ×2', '0 all ×1']],
 ])('mentions pass the throttle, with the choices %j', (choices, expected) => {
   const { ada, ben, rings, say } = group({ choices });
   say(ada, 'plain');

@@ -6,7 +6,7 @@
  */
 import type { Attachment } from '../files/attachment.ts';
 import type { MessageId, PeerKey, PersonKey, TopicId } from '../model.ts';
-import { isMutedForNow, notifies } from '../mute.ts';
+import { isMutedForNow, isQuiet, notifies } from '../mute.ts';
 import type { PayloadOfKind } from '../record/payload.ts';
 import type { ApprovalRequest } from '../record/roster/approvals.ts';
 import { type Reminder } from '../reminders.ts';
@@ -14,7 +14,7 @@ import { shortKeyOf } from '../short-key.ts';
 import type { Now } from '../util/durations.ts';
 import { ClaimLedger, type ClaimState, TEXTS_MAX } from './claim-ledger.ts';
 import { type PushClaim, shortIdOf } from './section.ts';
-import type { Subscription } from './subscription.ts';
+import { type Subscription, topicLevelsIn } from './subscription.ts';
 
 /**
  * The throttle: for this long after a push notification, only mentions trigger another one on that device. Other messages wait for the next
@@ -160,6 +160,9 @@ function wantedBy(
 ): PushAlert[] {
   const { knows, subscription } = subscriber;
   if (isMutedForNow(subscription, wall)) return [];
+  const { level, quiet } = subscription;
+  const levels = { level, topicLevels: topicLevelsIn(subscription) };
+  const isQuietNow = quiet !== undefined && isQuiet(quiet.hours, wall, quiet.zone);
   return alerts.filter((alert) => {
     if (subscriber.blocks?.(alert) === true) return false;
     const personal = alert.kind === 'text' ? alert.personal : undefined;
@@ -168,12 +171,15 @@ function wantedBy(
       (personal.device !== subscriber.key || !subscription.reminder)
     )
       return false;
-    const needsMention =
-      alert.kind === 'text' &&
-      ((alert.personal ?? alert.edits ?? alert.isThreadOnly) !== undefined ||
-        subscription.muted.includes(alert.topic));
-    const level = needsMention ? 'calls' : subscription.level;
-    return notifies(level, isMention(alert, subscriber)) && !knows(alert) && alert.isValid();
+    const isForThem = isMention(alert, subscriber);
+    if (alert.kind === 'text') {
+      if ((personal ?? alert.edits ?? alert.isThreadOnly) !== undefined && !isForThem) return false;
+      // An announcement passes its topic's level.
+      const topic = alert.isAnnouncement?.() === true ? undefined : alert.topic;
+      const rings = !isQuietNow && notifies(levels, { isMention: isForThem, topic });
+      if (personal === undefined && !rings) return false;
+    }
+    return !knows(alert) && alert.isValid();
   });
 }
 

@@ -3,11 +3,12 @@
  * settings.
  */
 import type { PeerKey } from '../model.ts';
+import { QUIET_HOURS, type TopicLevels } from '../mute.ts';
 import { decodeUtf8, encodeUtf8 } from '../protocol/wire/utf8.ts';
 import { LEAD_HOURS } from '../reminders.ts';
 import * as v from 'valibot';
 
-/** The most muted topics in a subscription, so that it fits an envelope. */
+/** The most topics with a level of their own in a subscription, so that it fits an envelope. */
 export const MUTED_MAX = 100;
 
 /** The most blocked people in a subscription. */
@@ -16,6 +17,8 @@ export const BLOCKED_MAX = 100;
 const text = (max: number) => v.pipe(v.string(), v.maxLength(max));
 const base64Url = (length: number) => v.pipe(v.string(), v.length(length), v.regex(/^[\w-]*$/));
 const url = (max: number) => v.pipe(text(max), v.regex(/^https?:\/\/[!#-[\]-~]+$/));
+
+const topics = v.pipe(v.array(text(64)), v.maxLength(MUTED_MAX));
 
 const target = v.object({
   endpoint: url(2_000),
@@ -35,7 +38,11 @@ const subscription = v.object({
   tag: text(64),
   /** `calls`: only mentions and replies. */
   level: v.picklist(['all', 'calls']),
-  muted: v.pipe(v.array(text(64)), v.maxLength(MUTED_MAX)),
+  /** The topics whose level is `calls`, `all` and `off`. */
+  muted: topics,
+  loud: v.optional(topics),
+  silent: v.optional(topics),
+  quiet: v.optional(v.object({ hours: v.pipe(v.string(), v.regex(QUIET_HOURS)), zone: text(64) })),
   /** The people whose messages and invitations are not pushed, by `shortKeyOf`. */
   blocked: v.optional(v.pipe(v.array(v.number()), v.maxLength(BLOCKED_MAX))),
   /** Nothing is pushed before this time, milliseconds since 1970. */
@@ -67,6 +74,23 @@ const subscription = v.object({
 
 export type PushTarget = v.InferOutput<typeof target>;
 export type Subscription = v.InferOutput<typeof subscription>;
+
+/** The newest {@link MUTED_MAX} choices, as a subscription has them. */
+export function topicListsOf(levels: TopicLevels): Pick<Subscription, 'loud' | 'muted' | 'silent'> {
+  const newest = Object.entries(levels).slice(-MUTED_MAX);
+  const [loud = [], muted = [], silent = []] = ['all', 'calls', 'off'].map((wanted) =>
+    newest.flatMap(([topic, level]) => (level === wanted ? topic : [])),
+  );
+  return { muted, ...(loud.length > 0 && { loud }), ...(silent.length > 0 && { silent }) };
+}
+
+export function topicLevelsIn({ loud = [], muted, silent = [] }: Subscription): TopicLevels {
+  return Object.fromEntries([
+    ...loud.map((topic) => [topic, 'all'] as const),
+    ...muted.map((topic) => [topic, 'calls'] as const),
+    ...silent.map((topic) => [topic, 'off'] as const),
+  ]);
+}
 
 /** The encoding names the subscriber, so that another member cannot publish a copy of the envelope as its own. */
 export function encodeSubscription(value: Subscription, subscriber: PeerKey): Uint8Array {

@@ -128,10 +128,12 @@ export const COVERAGE: Readonly<Record<Exclude<RequestName, NameWith<'transient'
   pinGroup: OWN_DEVICES,
   archiveGroup: OWN_DEVICES,
   bookmarkMessage: OWN_DEVICES,
+  remindOfMessage: OWN_DEVICES,
+  starTopic: OWN_DEVICES,
   renameDevice: OWN_DEVICES,
 
   setNotificationLevel: OWN_RINGS,
-  muteTopic: OWN_RINGS,
+  setTopicLevel: OWN_RINGS,
 
   saveDraft: DRAFT,
   saveDraftTarget: DRAFT,

@@ -56,6 +56,8 @@ export interface StoredReadState {
   readonly readIds?: () => readonly MessageId[];
   /** The members whose messages are never unread. */
   readonly blocked?: () => readonly PersonKey[];
+  /** See `parseOwnWords`. */
+  readonly words?: () => readonly string[];
   /** The newest final text that the user has written on another device. */
   readonly sentElsewhere?: () => SentElsewhere | undefined;
   /** Whether a pending message is a text that the user has written on another device. */
@@ -343,6 +345,7 @@ export class UnreadCounter {
       sentAfter: this.#deps.readState.readAsGuestUntil,
       readByAuthor: this.#deps.readState.readBeforeCut?.(),
       blocked: this.#deps.readState.blocked?.(),
+      words: this.#deps.readState.words?.(),
       selfPerson: this.#deps.selfPerson,
       // The view has no rows of the messages that are still pending.
       except: [...this.#readIds, ...(this.#deps.readState.readIds?.() ?? [])].filter(

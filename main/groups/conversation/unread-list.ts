@@ -4,6 +4,7 @@ import { messageSummaryOf } from '../../../shared/i18n/row-text.ts';
 import { isMentioned } from '../../../shared/mentions.ts';
 import type { Mention, MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
 import {
+  callsOn,
   followersAddedBy,
   isImportant,
   type UnreadMessages,
@@ -135,7 +136,7 @@ export class UnreadList {
         important.has(id) ||
         (thread === undefined
           ? isImportant(row, criteria, authors.get(replyTo))
-          : isMentioned(row, criteria.selfPerson) || (unread.has(id) && followed.has(thread)));
+          : callsOn(row, criteria) || (unread.has(id) && followed.has(thread)));
       known.set(id, isMention);
       if (!isMention && !(unread.has(id) && passesFilter(filter, row))) return [];
       const isNew = this.#isNew(row, isMention);

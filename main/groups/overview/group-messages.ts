@@ -191,6 +191,7 @@ function toListedMessage(
     author: senderLabelOf(row, names.get(author) ?? ''),
     ...(topicName !== undefined && { topicName }),
     writtenAt,
+    ...(row.expiresAt !== undefined && { expiresAt: row.expiresAt }),
     text,
     marks: marks.filter(([, to]) => to <= text.length),
     ...(file !== undefined && { media: file.media }),

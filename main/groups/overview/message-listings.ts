@@ -26,6 +26,7 @@ const INVALIDATING_EVENTS: ReadonlySet<GroupEvent['kind']> = new Set([
   'phase-changed',
   'rows-changed',
   'bookmarks-changed',
+  'reminders-changed',
 ]);
 
 export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
@@ -117,7 +118,14 @@ export class MessageListings implements Handlers<typeof LISTING_REQUESTS> {
       if (ids.length === 0) return;
       const { erased, messages } = await findInGroup(session, ids);
       session.bookmarks.remove(erased);
-      for (const message of messages) found.set(`${session.ref} ${message.id}`, message);
+      const { reminders } = session.bookmarks;
+      for (const message of messages) {
+        const remindsAt = reminders[message.id];
+        found.set(`${session.ref} ${message.id}`, {
+          ...message,
+          ...(remindsAt !== undefined && { remindsAt }),
+        });
+      }
     };
     await Promise.all(this.#deps.manager.list().map(read));
     return bookmarks.flatMap(({ group, message }) => found.get(`${group} ${message}`) ?? []);

@@ -6,6 +6,7 @@ import { announcementScopeOf } from '../../../shared/announcements.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import type { MessageId, PersonKey, Seq, TopicId } from '../../../shared/model.ts';
+import type { TopicLevels } from '../../../shared/mute.ts';
 import {
   FLOOR,
   highest,
@@ -36,6 +37,13 @@ export function mutedTopicsOf({ groupSettings, lastStatus }: Reader): readonly T
   const { muted = [] } = groupSettings ?? {};
   const announcing = muted.length === 0 ? undefined : announcementScopeOf(lastStatus)?.topics;
   return muted.filter((topic) => announcing?.includes(topic) !== true);
+}
+
+/** The topics' levels that are in force. */
+export function topicLevelsOf({ groupSettings, lastStatus }: Reader): TopicLevels {
+  const chosen = Object.entries(groupSettings?.topicLevels ?? {});
+  const announcing = chosen.length === 0 ? undefined : announcementScopeOf(lastStatus)?.topics;
+  return Object.fromEntries(chosen.filter(([topic]) => announcing?.includes(topic) !== true));
 }
 
 /** The user's marks. In those that 72161344e has stored, `readTo` holds for all topics but the muted ones, which stay at `mutedSince`. */
@@ -230,8 +238,9 @@ export class ReadState {
     this.#context.updateSettingsLater({ lastSentElsewhere: { sentAt, seq } });
   }
 
-  async muteTopic({ isMuted, topic }: GroupArgs<'muteTopic'>): Promise<null> {
-    this.#context.settingsStore.choose(this.#context.ref, 'mutedTopic', isMuted, { id: topic });
+  async setTopicLevel({ level, topic }: GroupArgs<'setTopicLevel'>): Promise<null> {
+    this.#context.settingsStore.choose(this.#context.ref, 'topicLevel', level, { id: topic });
+    this.#context.onCardChanged();
     await this.#context.conversation?.applyMutes();
     return null;
   }

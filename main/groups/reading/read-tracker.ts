@@ -8,6 +8,7 @@ import type { SessionContext } from '../session-context.ts';
 import { ReadMarkSync } from './read-mark-sync.ts';
 import { ReadState } from './read-state.ts';
 import { ReadReceiptSender } from './read-receipt-sender.ts';
+import { parseOwnWords } from '../../../shared/view/own-words.ts';
 
 export class ReadTracker {
   readonly state: ReadState;
@@ -48,6 +49,7 @@ export class ReadTracker {
       readBeforeCut: () => context.groupSettings?.readBeforeCut,
       readIds: () => this.state.readIds,
       blocked: () => context.groupSettings?.blocked ?? [],
+      words: () => parseOwnWords(context.settingsStore.settings().ownWords),
       joinedAt: () => context.groupSettings?.joinedAt ?? wallNow(),
       sentElsewhere: () => context.groupSettings?.lastSentElsewhere,
       isSentElsewhere: (message) => this.sync.isSentElsewhere(message),

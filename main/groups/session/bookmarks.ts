@@ -1,4 +1,5 @@
-/** The messages that the user has saved in one group. No other member learns of them. */
+/** The messages that the user has saved in one group, and when to remind of them. No other member learns of them. */
+import type { MessageReminders } from '../../../shared/ipc/contract.ts';
 import { BOOKMARKS_MAX } from '../../../shared/ipc/overview.ts';
 import type { GroupArgs } from '../../../shared/ipc/requests.ts';
 import type { MessageId } from '../../../shared/model.ts';
@@ -18,6 +19,63 @@ export class Bookmarks {
       .flatMap(({ group, message }) => (group === ref ? [message] : []));
   }
 
+  /** Unlike the saved messages, they are the same on all of the user's devices. */
+  get reminders(): MessageReminders {
+    const { groupSettings, settingsStore } = this.#context;
+    const stored = groupSettings ? settingsStore.synced.all('reminder', groupSettings.origin) : [];
+    return Object.fromEntries(
+      stored.flatMap(({ id, value }) => (value === null ? [] : [[id, value]])),
+    );
+  }
+
+  remindOfMessage({ at, message }: GroupArgs<'remindOfMessage'>): boolean {
+    if (at === null) this.endReminders([message]);
+    else if (this.bookmarkMessage({ isOn: true, message })) this.#setReminders([message], at);
+    else return false;
+    return true;
+  }
+
+  /** The messages stay saved. */
+  endReminders(messages: readonly MessageId[]): void {
+    const { reminders } = this;
+    this.#setReminders(
+      messages.filter((message) => message in reminders),
+      null,
+    );
+  }
+
+  #setReminders(messages: readonly MessageId[], at: number | null): void {
+    const { emit, ref, settingsStore } = this.#context;
+    if (messages.length === 0) return;
+    settingsStore.store.batch(() => {
+      for (const id of messages) settingsStore.choose(ref, 'reminder', at, { id });
+    });
+    emit({ kind: 'reminders-changed', payload: this.reminders });
+  }
+
+  /** Saves the messages for which another device has set a reminder. */
+  followOtherDevices(): void {
+    const { reminders } = this;
+    const saved = new Set(this.messages);
+    for (const message of Object.keys(reminders))
+      if (!saved.has(message)) this.bookmarkMessage({ isOn: true, message });
+    this.#context.emit({ kind: 'reminders-changed', payload: reminders });
+  }
+
+  /** Records that these reminders ring on this device, and returns those that have not rung here before. */
+  takeUnrung(messages: readonly MessageId[]): readonly MessageId[] {
+    const { reminders } = this;
+    const keyOf = (message: MessageId): string => `${message} ${reminders[message]}`;
+    const rung = new Set(this.#context.groupSettings?.rungReminders);
+    const unrung = messages.filter((message) => message in reminders && !rung.has(keyOf(message)));
+    if (unrung.length === 0) return [];
+    const kept = Object.keys(reminders)
+      .map(keyOf)
+      .filter((key) => rung.has(key));
+    this.#context.updateSettingsNow({ rungReminders: [...kept, ...unrung.map(keyOf)] });
+    return unrung;
+  }
+
   bookmarkMessage({ isOn, message }: GroupArgs<'bookmarkMessage'>): boolean {
     const { emit, ref, groupSettings, settingsStore } = this.#context;
     if (!isOn) this.remove([message]);
@@ -30,6 +88,7 @@ export class Bookmarks {
 
   remove(messages: readonly MessageId[]): void {
     const { emit, ref, settingsStore } = this.#context;
+    this.endReminders(messages);
     const removed = new Set(messages);
     const all = settingsStore.bookmarks();
     const kept = all.filter(({ group, message }) => group !== ref || !removed.has(message));

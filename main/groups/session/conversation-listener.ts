@@ -7,6 +7,7 @@ import type { ConversationListener } from '../conversation/conversation.ts';
 import type { UnreadMessage } from '../conversation/unread-list.ts';
 import type { Notifier } from '../notifier.ts';
 import type { PeerWithGroup } from '../opener/group-opener.ts';
+import { topicLevelsOf } from '../reading/read-state.ts';
 import type { SessionContext } from '../session-context.ts';
 import { takeSeatNews } from './cut-memory.ts';
 import { newestMessageOf } from './group-card.ts';
@@ -43,6 +44,7 @@ export function createConversationListener(
     const shownTopic = conversation?.shown.topic;
     notifier.update({
       ...notificationFieldsOf(settings),
+      topicLevels: topicLevelsOf(context),
       messages: messages.map(({ mentions, ...message }) => {
         const shown = newestMessageOf({ ...message, mentions }, lastStatus);
         return {

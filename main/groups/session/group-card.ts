@@ -103,6 +103,8 @@ export function groupCardOf(
     notificationLevel: settings?.notificationLevel ?? null,
     ...(settings !== null &&
       isMutedForNow(settings, source.now) && { mutedUntil: settings.mutedUntil }),
+    ...(settings?.topicLevels && { topicLevels: settings.topicLevels }),
+    ...(settings?.starred && { starred: settings.starred }),
     ...(settings?.pinnedAt !== undefined && { isPinned: true }),
     ...(settings?.isArchived === true && { isArchived: true }),
     ...(settings?.isMarkedUnread === true && { isMarkedUnread: true }),

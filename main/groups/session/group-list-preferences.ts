@@ -24,6 +24,12 @@ export class GroupListPreferences {
     return null;
   }
 
+  starTopic({ isOn, topic }: GroupArgs<'starTopic'>): null {
+    this.#context.settingsStore.choose(this.#context.ref, 'starredTopic', isOn, { id: topic });
+    this.#context.onCardChanged();
+    return null;
+  }
+
   archiveGroup({ isOn }: GroupArgs<'archiveGroup'>): null {
     this.#context.settingsStore.store.batch(() => {
       this.#context.setListPlace('archived', isOn);
@@ -80,7 +86,8 @@ export class GroupListPreferences {
     if (writtenAt <= listPlace.at && stored.archivedHereAt !== listPlace.at) return;
     const level = notificationLevelAt(stored, wallNow()) ?? 'all';
     // This device may read the message late, when the user has archived the group again on another.
-    if (notifies(level, isMention)) this.#context.setListPlace('archived', false, JUST_AFTER);
+    if (notifies({ level }, { isMention }))
+      this.#context.setListPlace('archived', false, JUST_AFTER);
   }
 }
 

@@ -226,6 +226,7 @@ export class GroupSession {
   /** Call when another of the user's devices has changed the synced values about this group. */
   onValuesReceived(): void {
     this.reach.followOtherDevices();
+    this.bookmarks.followOtherDevices();
     void this.recountUnread();
     this.#context.onCardChanged();
   }
@@ -240,7 +241,7 @@ export class GroupSession {
     const isOpen = this.phase.kind === 'open';
     const conversation = isOpen ? this.#context.conversation : null;
     const deliveries = this.openGroup?.peerHandle.memory.mailbox.deliveries() ?? [];
-    const bookmarks = this.bookmarks.messages;
+    const { messages: bookmarks, reminders } = this.bookmarks;
     const { topicUnread } = this;
     return {
       phase: this.phase,
@@ -251,6 +252,7 @@ export class GroupSession {
       ...(deliveries.length > 0 && { deliveries }),
       comparisons: this.#context.groupSettings?.comparisons ?? [],
       ...(bookmarks.length > 0 && { bookmarks }),
+      ...(Object.keys(reminders).length > 0 && { reminders }),
       unread: conversation?.unread.inView ?? null,
       ...(topicUnread && { topicUnread }),
     };

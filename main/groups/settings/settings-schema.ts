@@ -140,8 +140,11 @@ export const membershipSchema = v.object({
 
 /** What the user has chosen for a group on any device. No row has this form: it is assembled from the synced table. */
 export const choicesSchema = v.object({
-  /** Topics that this user has muted, the newest last. */
+  /** The topics whose level is below `all`. The view of all topics leaves them out. */
   muted: v.optional(v.array(topic)),
+  /** The newest choice last. */
+  topicLevels: v.optional(v.record(topic, notificationLevel)),
+  starred: v.optional(v.array(topic)),
   /** Which messages cause a notification; null follows the global setting. */
   notificationLevel: v.nullable(notificationLevel),
   /** The end of a timed mute, which overrides `notificationLevel`; milliseconds since 1970. */
@@ -209,6 +212,8 @@ export const cachesSchema = v.object({
   lastSentElsewhere: v.optional(v.object({ seq: number, sentAt: number })),
   /** The keys of the newest reminders of events, so that a restart repeats none. */
   reminded: v.optional(v.array(v.string())),
+  /** The reminders of saved messages that have rung on this device and are still stored, each as its message and time. */
+  rungReminders: v.optional(v.array(v.string())),
   /** What the label of a direct chat's partner has after their name: “ (2)”. */
   titleSuffix: v.optional(v.string()),
   /** See `GroupCard.knownUninformed`. */

@@ -33,6 +33,8 @@ import {
   type WindowBounds,
   windowBoundsSchema,
 } from './settings-schema.ts';
+import type { TopicId } from '../../../shared/model.ts';
+import type { NotificationLevel } from '../../../shared/mute.ts';
 import * as v from 'valibot';
 
 /** The tables that a backup carries as `lockstep.json`. */
@@ -196,11 +198,17 @@ export class SettingsTables {
     if (known !== undefined) return known;
     const { mutedUntil, notificationLevel = null } = synced.get(origin, 'mute')?.value ?? {};
     const place = synced.get(origin, 'listPlace');
-    const muted = synced.all('mutedTopic', origin).filter(({ value }) => value);
+    const levels = topicLevelsIn(synced, origin);
+    const muted = levels.flatMap(([topic, level]) => (level === 'all' ? [] : topic));
+    const starred = synced
+      .all('starredTopic', origin)
+      .flatMap(({ id, value }) => (value ? id : []));
     const choices = {
       notificationLevel,
       ...(mutedUntil !== undefined && { mutedUntil }),
-      ...(muted.length > 0 && { muted: muted.sort((a, b) => a.at - b.at).map(({ id }) => id) }),
+      ...(muted.length > 0 && { muted }),
+      ...(levels.length > 0 && { topicLevels: Object.fromEntries(levels) }),
+      ...(starred.length > 0 && { starred }),
       ...(place?.value === 'pinned' && { pinnedAt: place.at }),
       ...(place?.value === 'archived' && { isArchived: true }),
     };
@@ -271,6 +279,21 @@ export class SettingsTables {
     this.setBookmarks(content.bookmarks ?? []);
     this.taps.set(ONLY, content.taps);
   }
+}
+
+/** The newest choice last. */
+function topicLevelsIn(
+  synced: SyncedValues,
+  origin: string,
+): (readonly [TopicId, NotificationLevel])[] {
+  const levels = new Map<TopicId, NotificationLevel>();
+  for (const { id, value } of synced.all('mutedTopic', origin).sort((a, b) => a.at - b.at))
+    if (value) levels.set(id, 'calls');
+  for (const { id, value } of synced.all('topicLevel', origin).sort((a, b) => a.at - b.at)) {
+    levels.delete(id);
+    if (value !== null) levels.set(id, value);
+  }
+  return [...levels];
 }
 
 /** The fields that the schema names. */

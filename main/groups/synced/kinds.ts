@@ -1,6 +1,13 @@
 /** Every kind of value that the user's devices and recovery files share. A name is stored and sent, so it never changes its meaning. */
 import * as v from 'valibot';
-import { integer, key, notificationLevel, settings, topic } from '../../../shared/ipc/schemas.ts';
+import {
+  integer,
+  key,
+  message,
+  notificationLevel,
+  settings,
+  topic,
+} from '../../../shared/ipc/schemas.ts';
 import { TIME_MAX } from '../../../shared/model.ts';
 import { PICTURE_BYTES_MAX } from '../../../shared/record/group-info-limits.ts';
 import { memberNameError } from '../../peer/peer-options.ts';
@@ -54,6 +61,8 @@ const SETTINGS = {
   readReceipts: about('person', settings.entries.readReceipts),
   typingIndicators: about('person', settings.entries.typingIndicators),
   linkPreviews: about('person', settings.entries.linkPreviews),
+  ownWords: about('person', settings.entries.ownWords),
+  quietHours: about('person', settings.entries.quietHours),
 };
 
 export const SYNCED_SETTINGS = Object.keys(SETTINGS) as [keyof typeof SETTINGS];
@@ -62,7 +71,10 @@ export const SYNCED_SETTINGS = Object.keys(SETTINGS) as [keyof typeof SETTINGS];
 export const OFFERED_KINDS = {
   ...SETTINGS,
   mute: about('group', v.object({ notificationLevel: v.nullable(notificationLevel), mutedUntil })),
+  /** Only in stored data. True stands for the `topicLevel` `calls`, unless the topic has one. */
   mutedTopic: about('group', v.boolean(), topic),
+  /** Null for the group's level. */
+  topicLevel: about('group', v.nullable(notificationLevel), topic),
   /** The group's place in the list. Pinned groups are ordered by the time of this value. */
   listPlace: about('group', v.nullable(v.picklist(['pinned', 'archived']))),
   /** A device has said *Stay out*. False changes no other device: it only keeps the no from devices that have yet to hear of it. */
@@ -84,6 +96,9 @@ export const PROFILE_KINDS = {
 const KINDS = {
   ...OFFERED_KINDS,
   ...PROFILE_KINDS,
+  starredTopic: about('group', v.boolean(), topic),
+  /** When to remind the user of a saved message; null once that is over. */
+  reminder: about('group', v.nullable(integer(0, TIME_MAX)), message),
   block: about('group', v.boolean(), key),
   /** By the origin of the closed chat or group, which carries no note any more. */
   closing: about('person', closingSchema, hexId),

@@ -157,9 +157,9 @@ describe('staying in step', () => {
         info.renameSelf({ name: `Ada ${app.name}` }),
       );
       group.setNotificationLevel({ notificationLevel });
-      await group.readTracker.state.muteTopic({
+      await group.readTracker.state.setTopicLevel({
         topic: (notificationLevel === 'off' ? 'a' : 'b').repeat(16),
-        isMuted: true,
+        level: 'calls',
       });
     };
     await act(laptop, 'off');

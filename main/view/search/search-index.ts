@@ -83,6 +83,15 @@ export class SearchIndex {
     return found as StoredRow[];
   }
 
+  /** The newest rows from an index on that have one of these phrases of tokens, and the newest of those that are not indexed yet. */
+  rowsThatMayHave(phrases: readonly string[], from: RowIndex, limit: number): readonly RowIndex[] {
+    const match = `text : (${phrases.map((phrase) => `"${phrase}"`).join(' OR ')})`;
+    return [
+      ...(this.#sql.matching.all(match, from, limit) as RowIndex[]),
+      ...(this.#sql.rowsFrom.all(Math.max(from, this.#indexedUpTo() + 1), limit) as RowIndex[]),
+    ];
+  }
+
   /** The first row written at or after this time; null if there is none. */
   rowIndexFrom(time: number): RowIndex | null {
     // Rows with a time in the future come from fast clocks, and are ignored.
@@ -184,6 +193,14 @@ const IS_SEARCHED = `(@topics IS NULL OR ${TOPIC} IN (SELECT value FROM json_eac
 
 function prepare(db: SqlDatabase) {
   return {
+    matching: db
+      .prepare(
+        'SELECT rowid FROM words WHERE words MATCH ? AND rowid >= ? ORDER BY rowid DESC LIMIT ?',
+      )
+      .pluck(),
+    rowsFrom: db
+      .prepare('SELECT place FROM rows WHERE place >= ? ORDER BY place DESC LIMIT ?')
+      .pluck(),
     addDays: db.prepare(
       `INSERT INTO days (day, first, last)
        SELECT CAST(${WRITTEN_AT} / ${DAY_MS} AS INTEGER), min(place), max(place) FROM rows WHERE place > ? GROUP BY 1

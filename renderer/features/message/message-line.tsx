@@ -388,7 +388,7 @@ function TextBody(props: MessageLineProps & ShownText & { readonly isActive: boo
           {t.message.edited}
         </button>
       )}
-      {props.isBookmarked && <BookmarkSign />}
+      {props.isBookmarked && <BookmarkSign messageId={id} />}
       {props.pinnedBy !== undefined && <PinCaption text={t.pins.by(props.pinnedBy)} />}
       {mayBeForged && (
         <p className="row-problem">

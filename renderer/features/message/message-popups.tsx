@@ -62,7 +62,7 @@ import { QuickReactions } from '../emoji/quick-reactions.tsx';
 import { LastCopyDialog, RemoveLocalCopyItem } from '../files/remove-local-copy.tsx';
 import { type AttachmentProps, isDownloaded } from '../files/transfer.tsx';
 import { PinItem } from '../group-info/pin-parts.tsx';
-import { BookmarkItem } from '../overview/bookmark.tsx';
+import { BookmarkItem, RemindMenu } from '../overview/bookmark.tsx';
 import { MoveToTopicMenu } from '../topics/topic-parts.tsx';
 import { ReactionItems } from './reaction-items.tsx';
 import { useHidesProtocolDetails } from '../../ui/touch/use-hides-protocol-details.ts';
@@ -286,6 +286,7 @@ function MenuItems({ message, onOpen }: MenuItemsProps) {
   const organiseItems = (
     <>
       <BookmarkItem messageId={message.id} />
+      <RemindMenu messageId={message.id} />
       <PinItem messageId={message.id} />
       {!message.staysInThread && <MoveToTopicMenu message={message} />}
     </>

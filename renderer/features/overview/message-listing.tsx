@@ -12,6 +12,7 @@ import { Button } from '../../ui/button.tsx';
 import { GroupAvatar } from '../group-info/avatars.tsx';
 import './message-listing.css';
 import { useToday } from '../../hooks/use-today.ts';
+import { ReminderTime } from './bookmark.tsx';
 
 const MEDIA_ICONS = { file: File, picture: Image, sound: Music, video: Film };
 
@@ -55,6 +56,11 @@ export function MessageListingPanel(props: {
                 <bdi className="listed-thread truncate">
                   {t.mentions.inThread(message.threadTitle)}
                 </bdi>
+              )}{' '}
+              {message.remindsAt !== undefined && (
+                <span className="listed-thread row-bookmarked">
+                  <ReminderTime at={message.remindsAt} />
+                </span>
               )}{' '}
               <ListedText message={message} />{' '}
               {message.unread !== undefined && (

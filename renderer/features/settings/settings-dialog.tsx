@@ -22,6 +22,7 @@ import { DiskUsageSection } from '../files/disk-usage.tsx';
 import { BackupSection } from '../recovery/backup-section.tsx';
 import { MissingNotificationPermission } from './notification-permission.ts';
 import { ProfileRow } from './profile-row.tsx';
+import { OwnWordsField, QuietHoursFields } from './ring-choices.tsx';
 import { SettingToggle } from './setting-toggle.tsx';
 import { SiteField } from './site-field.tsx';
 import { StayingOnline } from './staying-online.tsx';
@@ -243,6 +244,8 @@ function NotificationChoices() {
         chosen={settings.reminderLead ?? DEFAULT_LEAD_HOURS}
         onChoose={(reminderLead) => choose({ reminderLead })}
       />
+      <OwnWordsField />
+      <QuietHoursFields />
       {hasFailed && settings.notifications !== 'off' && (
         <p className="field-hint">{t.settings.notificationFailed}</p>
       )}

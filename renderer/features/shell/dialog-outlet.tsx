@@ -33,6 +33,9 @@ const TimerDialog = lazy(async () => ({
   default: (await import('../group-info/timer-dialog.tsx')).TimerDialog,
 }));
 
+const ReminderDialog = lazy(async () => ({
+  default: (await import('../overview/reminder-dialog.tsx')).ReminderDialog,
+}));
 const Gallery = lazy(async () => ({
   default: (await import('../attachments/gallery.tsx')).Gallery,
 }));
@@ -203,6 +206,8 @@ function OpenDialog() {
     case 'close-list':
     case 'list-result':
       return <ListDialog key={dialog.kind} {...dialog} onClose={close} />;
+    case 'reminder':
+      return <ReminderDialog message={dialog.message} onClose={close} />;
     case 'rename-topic':
       return <RenameTopicDialog topic={dialog.topic} onClose={close} />;
     default: {

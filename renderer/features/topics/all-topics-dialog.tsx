@@ -8,7 +8,7 @@ import { useIncrementalList } from '../../hooks/use-incremental-list.ts';
 import { canSendToGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import {
-  FEATURED_TOPICS_MAX,
+  FEATURED_TOPICS_MIN,
   isFoldedAway,
   topicsByName,
   topicsIn,
@@ -111,10 +111,10 @@ function Lines(props: { readonly lines: readonly Line[]; readonly onChosen: () =
   );
 }
 
-/** Closed topics come last. A list that is longer than the sidebar's begins with the unread ones, mentions first. */
+/** Closed topics come last. A list that may be longer than the sidebar's begins with the unread ones, mentions first. */
 function linesOf(topics: readonly TopicView[], state: TopicUnreadState): readonly Line[] {
   const sorted = topicsByName(topics);
-  const isLong = topics.length > FEATURED_TOPICS_MAX;
+  const isLong = topics.length > FEATURED_TOPICS_MIN;
   const unread = new Set(
     sorted
       .filter((topic) => isLong && unreadAmong(state, [topic]).unread > 0)

@@ -11,6 +11,7 @@ import {
   isInClosedTopic,
   isTopicMuted,
   shownTopic,
+  starredIn,
   topicsIn,
 } from '../../store/topics.ts';
 import { moveFocusByArrow } from '../../ui/arrow-focus.ts';
@@ -33,19 +34,19 @@ export const TopicBar = memo(function TopicBar(props: { readonly hasSidebar: boo
   );
 });
 
-/** The topics that are not muted and fit whole, and always the open one. The unread counts take no room, so they move nothing. */
+/** The topics that are starred or not muted and fit whole, and always the open one. The unread counts take no room, so they move nothing. */
 function TopicTabs({ shown }: { readonly shown: TopicView | undefined }) {
   const { run } = useActions();
   const topics = useChat(topicsIn);
   const muted = useChat(({ topicUnread }) => topicUnread.muted);
   const mayOpen = useChat(({ status }) => canSendToGroup(status));
-  const tabs = useMemo(
-    () =>
-      featuredTopics(topics, muted, shown).filter(
-        (topic) => topic === shown || !isTopicMuted(muted, topic),
-      ),
-    [muted, shown, topics],
-  );
+  const starred = useChat(starredIn);
+  const tabs = useMemo(() => {
+    const featured = featuredTopics(topics, { muted, starred }, 0).filter(
+      (topic) => topic === shown || starred.includes(topic.id) || !isTopicMuted(muted, topic),
+    );
+    return shown === undefined || featured.includes(shown) ? featured : [...featured, shown];
+  }, [muted, shown, starred, topics]);
   const row = useRef<HTMLDivElement>(null);
   const visible = useFittingTabs(row, tabs, shown);
   const keys = ['all', EVERYTHING, ...visible.map(({ id }) => id), 'new'];

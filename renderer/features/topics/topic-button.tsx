@@ -1,5 +1,5 @@
 /** The button that opens a topic, with its marks and its unread count. The sidebar, the row and the list of all topics share it. */
-import { BellOff, Hash, List, Lock, Megaphone, MessagesSquare, PenLine } from 'lucide-react';
+import { BellOff, Hash, List, Lock, Megaphone, MessagesSquare, PenLine, Star } from 'lucide-react';
 import { type ComponentProps, useMemo } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import type { TopicView } from '../../../shared/model.ts';
@@ -7,7 +7,13 @@ import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
 import { TOPIC_UNREAD_MAX } from '../../../shared/view/row.ts';
 import { selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { hasHiddenDraft, isTopicMuted, topicsIn, unreadAmong } from '../../store/topics.ts';
+import {
+  hasHiddenDraft,
+  isTopicMuted,
+  starredIn,
+  topicsIn,
+  unreadAmong,
+} from '../../store/topics.ts';
 import './topics.css';
 
 interface TopicButtonProps extends ComponentProps<'button'> {
@@ -23,6 +29,7 @@ export function TopicButton({ onChosen, topic, ...rest }: TopicButtonProps) {
   const isMuted = useChat(
     ({ topicUnread }) => topic !== undefined && isTopicMuted(topicUnread.muted, topic),
   );
+  const isStarred = useChat((state) => id !== null && starredIn(state).includes(id));
   const hasDraft = useChat((state) => hasHiddenDraft(state, id));
   const unread = useChat(({ app, attention, topicUnread }) => {
     if (id === null) return isShown ? 0 : (selectedGroup(app)?.unread ?? 0);
@@ -44,6 +51,7 @@ export function TopicButton({ onChosen, topic, ...rest }: TopicButtonProps) {
       {...rest}
     >
       <TopicName topic={topic} />
+      {isStarred && <Star size={12} fill="currentColor" role="img" aria-label={t.topics.starred} />}
       {isMuted && <BellOff size={12} aria-label={t.topics.muted} />}
       {hasDraft && <PenLine size={12} role="img" aria-label={t.groups.draft} />}
       <UnreadCount unread={unread} isMentioned={isMentioned} />

@@ -43,11 +43,10 @@ test('the sidebar lists the open topics by name, and neither a count nor a menti
   expect(list.closest('.groups')).not.toBeNull();
   expect(namesIn(list)).toEqual(order);
   change({ unread: { trip: 2, Archive: 1 }, mentioned: { trip: true }, muted: { Food: true } });
-  expect(namesIn(list)).toEqual(order);
+  expect(namesIn(list)).toEqual([...order, 'Archive']);
   for (const name of [
     `trip 2 ${t.topics.unreadAloud}, ${t.groups.calledAloud}`,
     new RegExp(`^Food ?${t.topics.muted}$`),
-    `${t.commands.topics} 1 ${t.topics.unreadAloud}`,
   ])
     within(list).getByRole('button', { name });
 });
@@ -61,7 +60,7 @@ test('the topics are one tab stop, and the arrow keys reach each of them and its
   expect(stops()).toEqual([document.activeElement]);
   await userEvent.keyboard('{ArrowRight}{Enter}');
   await userEvent.click(await screen.findByRole('menuitem', { name: t.topics.mute }));
-  expect(asked('muteTopic')).toMatchObject([{ topic: 'Trip', isMuted: true }]);
+  expect(asked('setTopicLevel')).toMatchObject([{ topic: 'Trip', level: 'calls' }]);
   expect(asked('selectTopic')).toEqual([]);
 });
 
@@ -71,6 +70,23 @@ test('of 1,000 topics the sidebar has twelve and the open one, and a muted one m
   screen.getByRole('heading', { name: 'Topic 999' });
   change({ muted: { 'Topic 0': true } });
   expect(namesIn(list)).toEqual([t.topics.everything, ...numbered(13).slice(1), 'Topic 999']);
+});
+
+test('an unread topic beyond the twelve is listed, unless it is muted, and a key leads there', async () => {
+  const list = await show(THOUSAND, 'Topic 0');
+  change({ unread: { 'Topic 500': 1, 'Topic 400': 1 }, muted: { 'Topic 400': true } });
+  expect(namesIn(list)).toEqual([t.topics.everything, ...numbered(12), 'Topic 500']);
+  await userEvent.keyboard('{Alt>}{Shift>}{ArrowDown}{/Shift}{/Alt}');
+  expect(asked('selectTopic')).toMatchObject([{ topic: 'Topic 500' }]);
+});
+
+test.each([
+  ['ArrowDown', 'Trip'],
+  ['ArrowUp', null],
+])('Alt+%s goes from the first topic to %s', async (key, topic) => {
+  await show([topicOf('Trip'), topicOf('Food')], 'Food');
+  await userEvent.keyboard(`{Alt>}{${key}}{/Alt}`);
+  expect(asked('selectTopic')).toMatchObject([{ topic }]);
 });
 
 test('the list of all topics begins with the unread ones, grows as it is scrolled, and filters', async () => {

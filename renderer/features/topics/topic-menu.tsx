@@ -1,22 +1,37 @@
-/** A topic's menu: mute, announcements, rename and close. */
-import { Bell, BellOff, Ellipsis, Lock, LockOpen, Megaphone, PenLine } from 'lucide-react';
+/** A topic's menu: star, mute, level, announcements, rename and close. */
+import { Menu } from '@base-ui/react/menu';
+import {
+  Bell,
+  BellOff,
+  BellRing,
+  Check,
+  Ellipsis,
+  Lock,
+  LockOpen,
+  Megaphone,
+  PenLine,
+  Star,
+  StarOff,
+} from 'lucide-react';
 import { t } from '../../../shared/i18n/texts.ts';
-import type { TopicView } from '../../../shared/model.ts';
+import type { TopicId, TopicView } from '../../../shared/model.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
-import { canSendToGroup, isAdmin } from '../../store/selectors.ts';
+import { canSendToGroup, isAdmin, selectedGroup } from '../../store/selectors.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
-import { mayManage } from '../../store/topics.ts';
+import { mayManage, starredIn } from '../../store/topics.ts';
 import { MenuButton } from '../../ui/menu/menu-button.tsx';
 import { MenuItem } from '../../ui/menu/menu-item.tsx';
+import { Submenu } from '../../ui/menu/submenu.tsx';
 
 /** An announcement passes a topic's mute like a mention, so none is offered for it. The arrow keys reach the button, and Tab does not. */
 export function TopicMenu(props: { readonly topic: TopicView }) {
   const { by, id: topic, isClosed, isForAnnouncements = false, name } = props.topic;
-  const { closeTopic, muteTopic, openDialog, reserveForAnnouncements } = useActions();
+  const { closeTopic, openDialog, reserveForAnnouncements, setTopicLevel, starTopic } =
+    useActions();
   const isMuted = useChat(({ topicUnread }) => topic in topicUnread.muted);
   const mayChange = useChat(({ status }) => mayManage(status, by));
   const mayReserve = useChat(({ status }) => canSendToGroup(status) && isAdmin(status));
-  if (isForAnnouncements && !mayChange) return null;
+  const isStarred = useChat((state) => starredIn(state).includes(topic));
   const reopenLabel = isForAnnouncements ? t.topics.announcements.end : t.topics.reopen;
   return (
     <MenuButton
@@ -25,12 +40,20 @@ export function TopicMenu(props: { readonly topic: TopicView }) {
       className="topic-menu"
       tabIndex={-1}
     >
+      <MenuItem
+        Icon={isStarred ? StarOff : Star}
+        label={isStarred ? t.topics.unstar : t.topics.star}
+        onClick={() => void starTopic({ topic, isOn: !isStarred })}
+      />
       {!isForAnnouncements && (
-        <MenuItem
-          Icon={isMuted ? Bell : BellOff}
-          label={isMuted ? t.topics.unmute : t.topics.mute}
-          onClick={() => void muteTopic({ topic, isMuted: !isMuted })}
-        />
+        <>
+          <MenuItem
+            Icon={isMuted ? Bell : BellOff}
+            label={isMuted ? t.topics.unmute : t.topics.mute}
+            onClick={() => void setTopicLevel({ topic, level: isMuted ? null : 'calls' })}
+          />
+          <LevelMenu topic={topic} />
+        </>
       )}
       {!isForAnnouncements && mayReserve && (
         <MenuItem
@@ -54,5 +77,29 @@ export function TopicMenu(props: { readonly topic: TopicView }) {
         </>
       )}
     </MenuButton>
+  );
+}
+
+const LEVELS = [null, 'all', 'calls', 'off'] as const;
+
+function LevelMenu({ topic }: { readonly topic: TopicId }) {
+  const { setTopicLevel } = useActions();
+  const chosen = useChat(({ app }) => selectedGroup(app)?.topicLevels?.[topic] ?? null);
+  return (
+    <Submenu label={t.settings.notifyOf} icon={<BellRing size={16} aria-hidden />}>
+      <Menu.RadioGroup
+        value={chosen}
+        onValueChange={(level: (typeof LEVELS)[number]) => void setTopicLevel({ topic, level })}
+      >
+        {LEVELS.map((level) => (
+          <Menu.RadioItem key={level} className="menu-item menu-choice" value={level} closeOnClick>
+            <Menu.RadioItemIndicator className="menu-chosen">
+              <Check size={16} aria-hidden />
+            </Menu.RadioItemIndicator>
+            {level === null ? t.topics.asInGroup : t.settings.notify[level]}
+          </Menu.RadioItem>
+        ))}
+      </Menu.RadioGroup>
+    </Submenu>
   );
 }

@@ -15,7 +15,14 @@ const RECENT_PLACES_MAX = 6;
 /** The fields that all places of a group share. */
 type GroupFields = Pick<
   ChatState,
-  'bookmarks' | 'comparisons' | 'deliveries' | 'phase' | 'presence' | 'status' | 'topicUnread'
+  | 'bookmarks'
+  | 'comparisons'
+  | 'deliveries'
+  | 'phase'
+  | 'presence'
+  | 'reminders'
+  | 'status'
+  | 'topicUnread'
 >;
 
 export interface RecentPlace extends Pick<ChatState, 'conversation' | 'files' | 'referencedRows'> {
@@ -32,11 +39,21 @@ export function recentPlacesWith(
   conversation: ConversationState | null,
 ): readonly RecentPlace[] {
   const { app, attention, destination, files, isCached, referencedRows } = state;
-  const { bookmarks, comparisons, deliveries, phase, presence, status, topicUnread } = state;
+  const { bookmarks, comparisons, deliveries, phase, presence, reminders, status, topicUnread } =
+    state;
   const group = app.selected;
   if (group === null || conversation === null || phase.kind !== 'open') return recent;
   if (destination !== null || isCached) return recent;
-  const groupFields = { bookmarks, comparisons, deliveries, phase, presence, status, topicUnread };
+  const groupFields = {
+    bookmarks,
+    comparisons,
+    deliveries,
+    phase,
+    presence,
+    reminders,
+    status,
+    topicUnread,
+  };
   const hasUnread = conversation.thread === undefined && attention.unreadCount > 0;
   const left = { group, groupFields, conversation, files, referencedRows, hasUnread };
   const others = recent.filter((other) => !isAt(other, { ...conversation, group }));

@@ -36,9 +36,9 @@ export const app = {
     topic: 'Neues Thema …',
     topics: 'Alle Themen …',
     import: 'Alten Chat importieren …',
-    'next-unread': 'Nächste ungelesene Gruppe',
-    'next-group': 'Nächste Gruppe',
-    'previous-group': 'Vorige Gruppe',
+    'next-unread': 'Zum nächsten Ungelesenen',
+    'next-group': 'Nächstes Thema oder nächste Gruppe',
+    'previous-group': 'Voriges Thema oder vorige Gruppe',
     'new-group': 'Neue Gruppe …',
     invite: 'Leute einladen …',
     diagnostics: 'Warum klappt die Verbindung nicht?',
@@ -149,6 +149,21 @@ export const app = {
     notifications: 'Benachrichtigungen',
     notifyOf: 'Benachrichtigen',
     notify: { all: 'Alle Nachrichten', calls: 'Wenn ich gemeint bin', off: 'Keine' },
+    ownWords: {
+      label: 'Wörter, die mich wie eine Erwähnung benachrichtigen',
+      hint: 'Trenne sie mit Kommas. Niemand sonst erfährt sie, darum klingelt ein Handy nicht, auf dem Lockstep geschlossen ist.',
+      tooLong: (most: number) =>
+        `Das sind mehr als ${count(most)} Zeichen, darum ist es nicht gespeichert.`,
+    },
+    quietHours: {
+      label: 'Ruhezeit',
+      hint: 'Dann klingelt keine Nachricht. Anrufe und Erinnerungen schon.',
+      hintInPage:
+        'Die Apps der anderen erfahren diese Zeiten, weil sie dein Handy klingeln lassen.',
+      from: 'Von',
+      until: 'Bis',
+      empty: 'Wähle zwei verschiedene Zeiten.',
+    },
     previews: 'Text der Nachrichten zeigen',
     notificationFailed:
       'Dieser Computer hat die letzte Benachrichtigung nicht gezeigt. Erlaube Benachrichtigungen in seinen Systemeinstellungen.',

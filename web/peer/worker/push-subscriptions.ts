@@ -7,7 +7,7 @@ import { locale, t } from '../../../shared/i18n/texts.ts';
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import { isFormerMember } from '../../../shared/model.ts';
 import { pushAvailabilityOf } from '../../../shared/push/availability.ts';
-import { BLOCKED_MAX, MUTED_MAX, type Subscription } from '../../../shared/push/subscription.ts';
+import { BLOCKED_MAX, type Subscription, topicListsOf } from '../../../shared/push/subscription.ts';
 import { DEFAULT_LEAD_HOURS } from '../../../shared/reminders.ts';
 import { shortKeyOf } from '../../../shared/short-key.ts';
 import { ownZone } from '../../../shared/util/zones.ts';
@@ -75,6 +75,7 @@ export class PushSubscriptions implements GroupListener {
     const {
       notifications,
       notificationPreviews,
+      quietHours,
       reminderLead: leadHours = DEFAULT_LEAD_HOURS,
     } = this.#store.settings();
     const reminder = {
@@ -87,7 +88,7 @@ export class PushSubscriptions implements GroupListener {
       const {
         blocked = [],
         notificationLevel,
-        muted = [],
+        topicLevels = {},
         mutedUntil,
       } = this.#store.group(ref) ?? {};
       const level = notificationLevel ?? notifications;
@@ -98,7 +99,8 @@ export class PushSubscriptions implements GroupListener {
               target,
               level,
               previews: notificationPreviews,
-              muted: muted.slice(-MUTED_MAX),
+              ...topicListsOf(topicLevels),
+              ...(quietHours && { quiet: { hours: quietHours, zone: ownZone() } }),
               ...(blocked.length > 0 && { blocked: blocked.slice(-BLOCKED_MAX).map(shortKeyOf) }),
               ...(mutedUntil !== undefined && { mutedUntil }),
               navigate: page + groupFragment(ref),

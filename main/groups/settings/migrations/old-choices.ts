@@ -43,7 +43,9 @@ export function moveOldChoices(
   }
   const inRows = tables.groups().flatMap((group) => {
     const old = takeOldFields(store, 'preferences', group.ref, preferencesSchema);
-    return v.is(choicesSchema, old) ? { ...group, mutedUntil: undefined, muted: [], ...old } : [];
+    return v.is(choicesSchema, old)
+      ? { ...group, mutedUntil: undefined, muted: [], topicLevels: {}, ...old }
+      : [];
   });
   // While one membership replaces another in the same group, the newer one has the user's choices.
   const byAge = (entered?.groups ?? inRows).toSorted((a, b) => a.joinedAt - b.joinedAt);
@@ -69,6 +71,12 @@ export function addChoicesOf(
       synced.replace(
         rowOf(origin, 'mutedTopic', id, { value: muted.includes(id), at: JUST_AFTER }),
       );
+  for (const [id, value] of Object.entries(group.topicLevels ?? {}))
+    if (isDue(synced.get(origin, 'topicLevel', id), value, null))
+      synced.replace(rowOf(origin, 'topicLevel', id, { value, at: JUST_AFTER }));
+  for (const id of group.starred ?? [])
+    if (isDue(synced.get(origin, 'starredTopic', id), true, false))
+      synced.replace(rowOf(origin, 'starredTopic', id, { value: true, at: JUST_AFTER }));
   // 72161344e stored `listPlace` rows without applying them, so an existing row is the newer choice.
   if (synced.get(origin, 'listPlace') !== undefined) return;
   // A message from before `activeAt` must not bring the group back on a device that reads it later.
