@@ -122,6 +122,7 @@ export interface ForwardedMessage {
   /** The message whose file is forwarded too; null without a file. */
   readonly file: MessageId | null;
   readonly linkPreview: LinkPreview | null;
+  readonly expiresAt?: number | undefined;
 }
 
 /** The messages selected for a bulk action. */

@@ -1,7 +1,7 @@
 /** Tests of selection mode and its bulk actions. */
 import { act, cleanup, screen, waitFor, within } from '@testing-library/react';
 import userEvent from '@testing-library/user-event';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeEach, expect, onTestFinished, test, vi } from 'vitest';
 import { err } from '../../../shared/util/result.ts';
 import { createFakeBridge, type FakeBridge } from '../../testing/fake-bridge.ts';
 import { renderApp } from '../../testing/render-app.tsx';
@@ -15,6 +15,7 @@ import {
   snapshot,
   textRow,
 } from '../../testing/samples.ts';
+import { t } from '../../../shared/i18n/texts.ts';
 
 const rows = [
   textRow(1, { text: 'Who drives?' }),
@@ -116,6 +117,22 @@ test('selected messages are forwarded in order, with attribution', async () => {
     { group: 'lab', text: 'See https://a.example/x' },
   ]);
   await waitFor(() => expect(screen.queryByRole('checkbox')).toBeNull());
+});
+
+test('a message that disappears while the group is chosen is not forwarded', async () => {
+  cleanup();
+  const expiresAt = Date.now() + 3_600_000;
+  const fleeting = { ...textRow(7, { text: 'Soon gone' }), expiresAt };
+  fake.answers.snapshot = snapshot({ conversation: conversationOf([...rows, fleeting]) });
+  renderApp(fake);
+  await begin();
+  await userEvent.click(box('Soon gone'));
+  await press('Forward…');
+  const now = vi.spyOn(Date, 'now').mockReturnValue(expiresAt);
+  onTestFinished(() => now.mockRestore());
+  await userEvent.keyboard('{Enter}');
+  await screen.findByText(t.forwarding.expired);
+  expect(asked('forwardText')).toEqual([]);
 });
 
 test('forwarding needs all files downloaded, and a retry sends nothing twice', async () => {

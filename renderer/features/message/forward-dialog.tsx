@@ -39,6 +39,8 @@ export function ForwardDialog(props: {
   async function forwardAll(group: GroupRef): Promise<Result<null, { readonly message: string }>> {
     const earlierCount = forwardedCounts.current.get(group) ?? 0;
     const rest = messages.slice(earlierCount);
+    if (rest.some(({ expiresAt = Infinity }) => expiresAt <= Date.now()))
+      return err({ message: t.forwarding.expired });
     // Check the files first, so that a missing one does not cause a partial forward.
     const files = rest.flatMap(({ file }) => file ?? []);
     const states = await Promise.all(files.map((message) => getFile({ message })));

@@ -186,6 +186,7 @@ function forwardedOf(row: ShownText, status: PeerStatus | null): ForwardedMessag
     text: isOwn ? text : `> ${quote.replaceAll('\n', '\n> ')}`,
     file: file === undefined ? null : id,
     linkPreview: linkPreview ?? null,
+    expiresAt: row.expiresAt,
   };
 }
 

@@ -139,6 +139,7 @@ export const conversation = {
     title: 'Weiterleiten an',
     placeholder: 'An welche Gruppe?',
     several: (messages: number) => `${count(messages)} Nachrichten an welche Gruppe?`,
+    expired: 'Eine Nachricht ist inzwischen verschwunden und lässt sich nicht mehr weiterleiten.',
     notHere: (files: number) =>
       plural(files, {
         one: 'Eine Datei ist noch nicht ganz hier. Lade sie zuerst.',

@@ -139,6 +139,7 @@ export const conversation = {
     title: 'Forward to',
     placeholder: 'Forward to which group?',
     several: (messages: number) => `Forward ${count(messages)} messages to which group?`,
+    expired: 'A message has disappeared meanwhile, so it can’t be forwarded.',
     notHere: (files: number) =>
       plural(files, {
         one: 'One of the files is not all here yet. Get it first.',
