@@ -11,7 +11,7 @@ import type { Mention, MessageId, PersonKey, TopicId } from './model.ts';
 import { type Levels, notifies } from './mute.ts';
 import { withDateLineBelowTitle } from './record/schedule.ts';
 import { bidiIsolate, sanitizeLine } from './util/sanitize-line.ts';
-import { hasOwnWord } from './view/own-words.ts';
+import { hasOwnWord, type OwnWord } from './view/own-words.ts';
 
 /** The most important messages of one group that have a notification of their own. Older ones are counted with the chatter. */
 export const IMPORTANT_MAX = 5;
@@ -20,8 +20,7 @@ const PREVIEW_LENGTH = 200;
 
 interface Reader {
   readonly selfPerson: PersonKey;
-  /** See `parseOwnWords`. */
-  readonly words?: readonly string[] | undefined;
+  readonly words?: readonly OwnWord[] | undefined;
   readonly announcements?: AnnouncementScope | undefined;
 }
 

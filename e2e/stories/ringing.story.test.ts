@@ -54,7 +54,12 @@ test('a word rings in a muted topic and in any thread, also behind much chatter'
     level: 'calls',
   });
   group.setNotificationLevel({ notificationLevel: 'calls' });
+  await send('Cold pizza');
+  await advance(1_000);
   choose(ben, { ownWords: 'Crème brûlée, pizza' });
+  await advance(1_000);
+  expect(bodiesAt(ben)).toEqual([]);
+  group.readTracker.state.markAllRead();
   expect(await say('Soup', food)).toEqual([]);
   expect(await say('Or creme brulee?', food)).toEqual(['Ada: Or creme brulee?']);
   const thread = await send('Plans');
@@ -75,7 +80,7 @@ test('a message in quiet hours rings neither then nor later', async () => {
   expect(await say('Good morning')).toEqual(['Ada: Good morning']);
 });
 
-test('a reminder reaches the other device, outlasts restarts, rings once on each, and leaves its message saved', async () => {
+test('a reminder reaches the other device, outlasts restarts, rings once on each, and stays until it is removed', async () => {
   const { ben, send } = await club();
   const tablet = await linkedApp('Tablet', ben);
   const message = await send('Book the hall');
@@ -97,11 +102,30 @@ test('a reminder reaches the other device, outlasts restarts, rings once on each
   await ben.start();
   await advance(130_000);
   expect(bodiesAt(ben)).toEqual([]);
-  for (const app of [ben, tablet])
-    expect(app.group('Club').snapshot()).toEqual(
-      expect.not.objectContaining({ reminders: expect.anything() }),
-    );
-  expect(await saved(ben)).toMatchObject([{ id: message }]);
+  tablet.read('Club');
+  expect(bodiesAt(tablet)).toHaveLength(1);
+  ben.group('Club').bookmarks.remindOfMessage({ message, at: null });
+  await until(() => expect(bodiesAt(tablet)).toEqual([]));
+  expect((await saved(tablet)).map(({ id, remindsAt }) => [id, remindsAt])).toEqual([
+    [message, undefined],
+  ]);
+});
+
+test('a device that was off does not undo the move of a reminder', async () => {
+  const { ben, send } = await club();
+  const tablet = await linkedApp('Tablet', ben);
+  const message = await send('Book the hall');
+  const remind = (at) => ben.group('Club').bookmarks.remindOfMessage({ message, at });
+  const remindersAt = (app) => app.group('Club').bookmarks.reminders;
+  remind(Date.now() + 60_000);
+  await until(() => expect(remindersAt(tablet)).toEqual(remindersAt(ben)));
+  await tablet.quit();
+  const later = Date.now() + HOUR_MS;
+  remind(later);
+  await advance(180_000);
+  await tablet.start();
+  await advance(70_000);
+  expect([ben, tablet].map(remindersAt)).toEqual([{ [message]: later }, { [message]: later }]);
 });
 
 test('a reminder that was due while the app was closed rings at its start, unless its message is deleted', async () => {

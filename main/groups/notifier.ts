@@ -112,6 +112,8 @@ export class Notifier {
   #lastReadWhere: 'here' | 'elsewhere' | null = null;
   /** The groups of the notices that are showing, by tag. */
   readonly #notices = new Map<string, GroupRef>();
+  /** The messages whose reminders are showing, by group. Unlike a notice, a reminder outlasts the user's reading there. */
+  readonly #reminders = new Map<GroupRef, readonly MessageId[]>();
   /** The ids of the invitations that need no notification: already shown, or stored at startup. */
   readonly knownInvitations = new Set<string>();
   readonly #invitations = new InvitationThrottle();
@@ -161,6 +163,7 @@ export class Notifier {
     const state = this.#groups.get(ref);
     if (state) this.update({ ...state.update, messages: [], unlisted: 0, arrivals: [] });
     this.#groups.delete(ref);
+    this.keepRemindersOf(ref, []);
     this.#hideNotices(ref);
   }
 
@@ -204,13 +207,32 @@ export class Notifier {
       this.#deps.settings().notificationPreviews && !mayOutlast
         ? `${notice} · ${sanitizeLine(author)}: ${previewOf(text)}`
         : notice;
-    this.#ringNotice({ tag: tagOf(group, `saved ${id}`), group, title, body, message: id });
+    this.#reminders.set(group, [...(this.#reminders.get(group) ?? []), id]);
+    this.#deps.show({
+      tag: reminderTagOf(group, id),
+      group,
+      title,
+      body,
+      message: id,
+      isCorrection: false,
+    });
+  }
+
+  /** Withdraws a group's reminders of all other messages. */
+  keepRemindersOf(ref: GroupRef, messages: readonly MessageId[]): void {
+    const [shown, kept] = [this.#reminders.get(ref) ?? [], new Set(messages)];
+    if (shown.length === 0) return;
+    for (const id of shown) if (!kept.has(id)) this.#deps.hide(reminderTagOf(ref, id));
+    this.#reminders.set(
+      ref,
+      shown.filter((id) => kept.has(id)),
+    );
   }
 
   /** A message that is deleted or hidden takes its notices along. */
   onMessageRemoved(ref: GroupRef, message: MessageId): void {
     this.hideNotice(ref, `list ${message}`);
-    this.hideNotice(ref, `saved ${message}`);
+    this.keepRemindersOf(ref, this.#reminders.get(ref)?.filter((id) => id !== message) ?? []);
   }
 
   /** Notifies of an invite request. */
@@ -283,7 +305,8 @@ export class Notifier {
   #hideNotices(ref: GroupRef): void {
     for (const [tag, group] of this.#notices)
       if (group === ref && this.#notices.delete(tag)) this.#deps.hide(tag);
-    this.#deps.hidePushed?.(ref, [...(this.#groups.get(ref)?.shown.keys() ?? [])]);
+    const reminders = this.#reminders.get(ref)?.map((id) => reminderTagOf(ref, id)) ?? [];
+    this.#deps.hidePushed?.(ref, [...(this.#groups.get(ref)?.shown.keys() ?? []), ...reminders]);
   }
 
   #hold(state: GroupState, ids: readonly MessageId[]): void {
@@ -389,6 +412,10 @@ export class Notifier {
     const { group } = last;
     this.#deps.show({ tag: SUMMARY_TAG, title, body, group, message: null, isCorrection });
   }
+}
+
+function reminderTagOf(group: GroupRef, message: MessageId): string {
+  return tagOf(group, `saved ${message}`);
 }
 
 /** Stops withholding the messages that wait for this reason, and returns them. */

@@ -37,7 +37,7 @@ export class UnreadRows {
   readonly #rowIndexOf: (seq: Seq) => RowIndex;
   readonly #search: Pick<SearchIndex, 'rowsThatMayHave'>;
   /** One query may ask for each of a thousand topics. */
-  readonly #worded = new WeakMap<readonly string[], string>();
+  readonly #worded = new WeakMap<object, string>();
 
   /** `rowIndexOf` returns the first row at or after a seq. */
   constructor(
@@ -135,7 +135,13 @@ export class UnreadRows {
     const from = this.#rowIndexOf(readToIn(query, FLOOR) + 1);
     const json =
       this.#worded.get(words) ??
-      JSON.stringify(this.#search.rowsThatMayHave(words, from, UNREAD_MAX));
+      JSON.stringify(
+        this.#search.rowsThatMayHave(
+          words.map(({ tokens }) => tokens),
+          from,
+          UNREAD_MAX,
+        ),
+      );
     this.#worded.set(words, json);
     return json;
   }

@@ -37,6 +37,7 @@ import type { Clocks } from '../../shared/view/written-at.ts';
 import type { LeaderChange } from '../../shared/view/leader-change.ts';
 import type { SeqRange } from '../../shared/util/seq-ranges.ts';
 import type { ArchiveList, ArchiveSlice, SliceOutcome } from './archive-index.ts';
+import type { OwnWord } from '../../shared/view/own-words.ts';
 
 /** The log that a view projects. */
 export interface ViewSource {
@@ -254,8 +255,7 @@ export interface UnreadQuery extends Partial<ReadMarks> {
   /** The view of all topics leaves these out. */
   readonly muted?: readonly TopicId[];
   readonly announcements?: AnnouncementScope | undefined;
-  /** See `parseOwnWords`. */
-  readonly words?: readonly string[] | undefined;
+  readonly words?: readonly OwnWord[] | undefined;
   /** Only the messages of this topic. */
   readonly topic?: TopicId;
 }

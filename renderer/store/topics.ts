@@ -109,11 +109,11 @@ export function adjacentTopic(state: ChatState, step: 1 | -1): TopicId | null | 
   return ids[ids.indexOf(state.conversation.topic ?? null) + step];
 }
 
-/** The next other topic with unread messages, wrapping around. */
-export function nextUnreadTopic(state: ChatState): TopicId | undefined {
+/** The next topic with unread messages; with `wraps`, also one above the shown one. */
+export function nextUnreadTopic(state: ChatState, wraps: boolean): TopicId | undefined {
   const topics = topicsInOrder(state);
   const at = topics.findIndex(({ id }) => id === state.conversation.topic);
-  const others = [...topics.slice(at + 1), ...topics.slice(0, Math.max(0, at))];
+  const others = [...topics.slice(at + 1), ...topics.slice(0, wraps ? Math.max(0, at) : 0)];
   return others.find((topic) => isUnread(state.topicUnread, topic))?.id;
 }
 

@@ -24,6 +24,7 @@ import {
   titleUnreadCount,
 } from './selectors.ts';
 import { adjacentTopic, isClosedToUser, nextUnreadTopic, shownTopic, topicsIn } from './topics.ts';
+import type { TopicId } from '../../shared/model.ts';
 import type { NotificationLevel } from '../../shared/mute.ts';
 import type { StateStore } from './state-store.ts';
 
@@ -114,7 +115,7 @@ export function isCommandEnabled(state: ChatState, command: UiCommand): boolean 
         app.groups.some(({ isArchived, ref }) => ref !== app.selected && isArchived !== true)
       );
     case 'next-unread':
-      return nextUnreadTopic(state) !== undefined || nextUnread(state) !== null;
+      return nextUnreadTopic(state, true) !== undefined || nextUnread(state) !== null;
     default:
       return true;
   }
@@ -159,6 +160,11 @@ export function createCommandRunner(
     void selectGroup({ group });
   }
 
+  function showTopic(topic: TopicId | null): void {
+    openDialog(null);
+    void actions.selectTopic({ topic });
+  }
+
   return (command) => {
     const state = store.getState();
     if (!isCommandEnabled(state, command)) return;
@@ -189,13 +195,14 @@ export function createCommandRunner(
         const step = command === 'next-group' ? 1 : -1;
         const topic = adjacentTopic(state, step);
         if (topic === undefined) show(adjacentGroup(state.app, step));
-        else void actions.selectTopic({ topic });
+        else showTopic(topic);
         return;
       }
       case 'next-unread': {
-        const topic = nextUnreadTopic(state);
-        if (topic === undefined) show(nextUnread(state));
-        else void actions.selectTopic({ topic });
+        const group = nextUnread(state);
+        const topic = nextUnreadTopic(state, group === null);
+        if (topic === undefined) show(group);
+        else showTopic(topic);
         return;
       }
       case 'search':

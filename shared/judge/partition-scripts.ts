@@ -97,7 +97,14 @@ export function mixScenes(plan: PlanBuilder): void {
   const { random } = plan;
   let at = FAULTS_FROM_MS;
   for (let count = random.between(2, 4); count > 0; count--) {
-    const scene = random.pick([splitAnyhow, cutOffLeader, cutOffLeader, crashAnybody, disturb, cutOffLate]);
+    const scene = random.pick([
+      splitAnyhow,
+      cutOffLeader,
+      cutOffLeader,
+      crashAnybody,
+      disturb,
+      cutOffLate,
+    ]);
     const forMs = scene(plan, at);
     // A scene overlaps the next one, or leaves the group a moment to recover.
     at += random.chance(0.4) ? random.below(forMs) : forMs + random.below(1_500);

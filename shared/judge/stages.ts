@@ -30,7 +30,7 @@ import { type Plan, type Stage, STAGES } from './plan.ts';
 /** The runs of each stage, unless `--runs` is given. docs/figures.md has how surely they find the planted mistakes. */
 export const DEFAULT_RUNS: Readonly<Record<Stage, number>> = {
   elect: 12,
-  failover: 20,
+  failover: 21,
   return: 15,
   order: 15,
   'catch-up': 15,

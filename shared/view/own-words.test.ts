@@ -9,6 +9,8 @@ test.each([
   ['build failed', 'The build\nfailed again', true],
   ['build failed', 'The build has failed', false],
   ['会议，报告', '明天的报告写好了', true],
+  ['C++, .NET', 'Vitamin C, net', false],
+  ['C++', 'In c++?', true],
   ['"pizza"', 'pizza', true],
   [', ?, ', 'anything?', false],
   ['pizza', 'It is ||pizza||', false],

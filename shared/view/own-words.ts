@@ -13,14 +13,27 @@ function tokensOf(text: string): string {
   return normalizeForSearch(text).replaceAll(BETWEEN_TOKENS, ' ').trim();
 }
 
-/** The words and phrases of a typed list, each as its tokens with single spaces. */
-export function parseOwnWords(typed = ''): readonly string[] {
-  return [...new Set(typed.split(SEPARATOR).map(tokensOf))].filter((phrase) => phrase !== '');
+export interface OwnWord {
+  /** With single spaces between them. */
+  readonly tokens: string;
+  /** The word in lower case, if the text must also have its signs, as in `c++`; otherwise empty. */
+  readonly spelling: string;
 }
 
-/** `phrases` come from {@link parseOwnWords}. */
-export function hasOwnWord(text: string, phrases: readonly string[] = []): boolean {
-  if (phrases.length === 0) return false;
-  const tokens = ` ${tokensOf(concealSpoilers(text))} `;
-  return phrases.some((phrase) => tokens.includes(` ${phrase} `));
+/** The words and phrases of a typed list. */
+export function parseOwnWords(typed = ''): readonly OwnWord[] {
+  return typed.split(SEPARATOR).flatMap((part) => {
+    const word = part.trim().toLowerCase();
+    const tokens = tokensOf(word);
+    return tokens === '' ? [] : { tokens, spelling: /^\.|[+#]$/.test(word) ? word : '' };
+  });
+}
+
+export function hasOwnWord(text: string, words: readonly OwnWord[] = []): boolean {
+  if (words.length === 0) return false;
+  const shown = concealSpoilers(text).toLowerCase();
+  const all = ` ${tokensOf(shown)} `;
+  return words.some(
+    ({ spelling, tokens }) => all.includes(` ${tokens} `) && shown.includes(spelling),
+  );
 }

@@ -33,6 +33,7 @@ import {
   type UnreadSnapshot,
 } from './unread-list.ts';
 import { isWrittenBy } from '../../../shared/sender.ts';
+import type { OwnWord } from '../../../shared/view/own-words.ts';
 
 /** Delay before unread messages are recounted, so that a burst is counted once. */
 const RECOUNT_DELAY_MS = 50;
@@ -56,8 +57,7 @@ export interface StoredReadState {
   readonly readIds?: () => readonly MessageId[];
   /** The members whose messages are never unread. */
   readonly blocked?: () => readonly PersonKey[];
-  /** See `parseOwnWords`. */
-  readonly words?: () => readonly string[];
+  readonly words?: () => readonly OwnWord[];
   /** The newest final text that the user has written on another device. */
   readonly sentElsewhere?: () => SentElsewhere | undefined;
   /** Whether a pending message is a text that the user has written on another device. */

@@ -16,6 +16,7 @@ import type { FoldedPending, PendingMessageRow } from '../../../shared/view/fold
 import type { PendingMessage } from '../../../shared/view/pending-message.ts';
 import { passesFilter, type Row } from '../../../shared/view/row.ts';
 import { wallNow } from '../../util/clock.ts';
+import { isDeepEqual } from '../../util/deep-equal.ts';
 import type { ViewHandle } from '../../view/view-client.ts';
 import type { UnreadQuery } from '../../view/view-messages.ts';
 
@@ -64,6 +65,7 @@ export class UnreadList {
   readonly #deps: UnreadListDeps;
   /** Whether each message of the last list was important. */
   #known: ReadonlyMap<MessageId, boolean> = new Map();
+  #words: UnreadQuery['words'];
   /** The last list was of a view that had all that was stored. */
   #isLoaded = false;
   /** The messages that were pending when the group was opened. */
@@ -127,6 +129,9 @@ export class UnreadList {
         rows.set(row.id, 'seq' in row ? rowAfter(row, pending.changes.get(row.id) ?? []) : row);
     }
     const known = new Map<MessageId, boolean>();
+    // A word that the user has just chosen makes no message new.
+    const haveWordsChanged = !isDeepEqual(this.#words, criteria.words);
+    this.#words = criteria.words;
     const messages = [...rows.values()].flatMap((row) => {
       // An edit that adds a mention brings a message here that is not unread.
       if (row.kind !== 'text' || !isShown(row, criteria)) return [];
@@ -139,7 +144,7 @@ export class UnreadList {
           : callsOn(row, criteria) || (unread.has(id) && followed.has(thread)));
       known.set(id, isMention);
       if (!isMention && !(unread.has(id) && passesFilter(filter, row))) return [];
-      const isNew = this.#isNew(row, isMention);
+      const isNew = this.#isNew(row, isMention && !haveWordsChanged);
       const wasSentWhileOffline = writtenAt <= this.#missedUntil && !(isMention && row.isEdited);
       const text =
         textWithSchedule(withEventOf(row, found, pending), 'here') || messageSummaryOf(row);

@@ -1,4 +1,7 @@
-/** Rings the reminders of saved messages in all groups, each once on this device. One that was due while the app was closed rings at its start. */
+/**
+ * Rings the reminders of saved messages in all groups, each once on this device. One that was due while the app was closed rings at its start.
+ * Only the user ends a reminder, or its message's erasure: this device may not know yet that another has moved it.
+ */
 import type { GroupEvent, GroupRef } from '../../../shared/ipc/contract.ts';
 import type { MessageId } from '../../../shared/model.ts';
 import { Alarm, wallNow } from '../../util/clock.ts';
@@ -8,21 +11,18 @@ import type { GroupSession } from '../session/group-session.ts';
 import { notificationFieldsOf } from '../session/notified-group.ts';
 import { findInGroup } from './group-messages.ts';
 
-/**
- * The longest wait, since a timer stands still while the computer sleeps. A reminder is also kept for this long after its time, so that it
- * rings on the user's other running devices too.
- */
+/** The longest wait, since a timer stands still while the computer sleeps. */
 const CHECK_MS = 60_000;
 
 export class ReminderClock implements GroupListener {
   readonly #manager: Pick<GroupManager, 'get' | 'list'>;
-  readonly #notifier: Pick<Notifier, 'onMessageReminder'>;
+  readonly #notifier: Pick<Notifier, 'keepRemindersOf' | 'onMessageReminder'>;
   readonly #alarm = new Alarm(() => this.#check());
   #isClosed = false;
 
   constructor(
     manager: Pick<GroupManager, 'get' | 'list'>,
-    notifier: Pick<Notifier, 'onMessageReminder'>,
+    notifier: Pick<Notifier, 'keepRemindersOf' | 'onMessageReminder'>,
   ) {
     this.#manager = manager;
     this.#notifier = notifier;
@@ -30,8 +30,12 @@ export class ReminderClock implements GroupListener {
 
   onGroupEvent(ref: GroupRef, { kind }: GroupEvent): void {
     if (this.#isClosed || (kind !== 'phase-changed' && kind !== 'reminders-changed')) return;
-    if (Object.keys(this.#manager.get(ref)?.bookmarks.reminders ?? {}).length > 0)
-      this.#alarm.within(0);
+    const reminders = Object.entries(this.#manager.get(ref)?.bookmarks.reminders ?? {});
+    this.#notifier.keepRemindersOf(
+      ref,
+      reminders.flatMap(([message, at]) => (at <= wallNow() ? message : [])),
+    );
+    if (reminders.length > 0) this.#alarm.within(0);
   }
 
   beforeShutdown(): undefined {
@@ -42,7 +46,7 @@ export class ReminderClock implements GroupListener {
   #check(): void {
     const now = wallNow();
     for (const session of this.#manager.list().filter(({ phase }) => phase.kind === 'open')) {
-      const reminders = Object.entries(session.bookmarks.reminders);
+      const reminders = session.bookmarks.unrungReminders;
       for (const [, at] of reminders)
         this.#alarm.within(at > now ? Math.min(at - now, CHECK_MS) : CHECK_MS);
       const due = reminders.flatMap(([message, at]) => (at <= now ? message : []));
@@ -57,14 +61,13 @@ export class ReminderClock implements GroupListener {
     if (this.#isClosed || settings === null) return;
     bookmarks.remove(erased);
     // The user may have put one off meanwhile.
-    const { reminders } = bookmarks;
-    const overdueBy = (ms: number): readonly MessageId[] =>
-      messages.flatMap(({ id }) => ((reminders[id] ?? Infinity) + ms <= wallNow() ? id : []));
-    const unrung = new Set(bookmarks.takeUnrung(overdueBy(0)));
-    for (const message of messages.filter(({ id }) => unrung.has(id)))
+    const unrung = new Map(bookmarks.unrungReminders);
+    const ringing = messages.filter(({ id }) => (unrung.get(id) ?? Infinity) <= wallNow());
+    if (ringing.length === 0) return;
+    bookmarks.markRung(ringing.map(({ id }) => id));
+    for (const message of ringing)
       this.#notifier.onMessageReminder(notificationFieldsOf(settings), message);
     // The host may show no notifications.
-    if (unrung.size > 0) session.groupListPreferences.markUnread({ isOn: true });
-    bookmarks.endReminders(overdueBy(CHECK_MS));
+    session.groupListPreferences.markUnread({ isOn: true });
   }
 }

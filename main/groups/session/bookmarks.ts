@@ -29,14 +29,14 @@ export class Bookmarks {
   }
 
   remindOfMessage({ at, message }: GroupArgs<'remindOfMessage'>): boolean {
-    if (at === null) this.endReminders([message]);
+    if (at === null) this.#endReminders([message]);
     else if (this.bookmarkMessage({ isOn: true, message })) this.#setReminders([message], at);
     else return false;
     return true;
   }
 
   /** The messages stay saved. */
-  endReminders(messages: readonly MessageId[]): void {
+  #endReminders(messages: readonly MessageId[]): void {
     const { reminders } = this;
     this.#setReminders(
       messages.filter((message) => message in reminders),
@@ -62,18 +62,18 @@ export class Bookmarks {
     this.#context.emit({ kind: 'reminders-changed', payload: reminders });
   }
 
-  /** Records that these reminders ring on this device, and returns those that have not rung here before. */
-  takeUnrung(messages: readonly MessageId[]): readonly MessageId[] {
-    const { reminders } = this;
-    const keyOf = (message: MessageId): string => `${message} ${reminders[message]}`;
-    const rung = new Set(this.#context.groupSettings?.rungReminders);
-    const unrung = messages.filter((message) => message in reminders && !rung.has(keyOf(message)));
-    if (unrung.length === 0) return [];
-    const kept = Object.keys(reminders)
-      .map(keyOf)
-      .filter((key) => rung.has(key));
-    this.#context.updateSettingsNow({ rungReminders: [...kept, ...unrung.map(keyOf)] });
-    return unrung;
+  /** The reminders that have not rung on this device. */
+  get unrungReminders(): readonly (readonly [MessageId, at: number])[] {
+    const rung = this.#context.groupSettings?.rungReminders ?? {};
+    return Object.entries(this.reminders).filter(([message, at]) => rung[message] !== at);
+  }
+
+  markRung(messages: readonly MessageId[]): void {
+    const [before, added] = [this.#context.groupSettings?.rungReminders ?? {}, new Set(messages)];
+    const rung = Object.entries(this.reminders).filter(
+      ([message, at]) => added.has(message) || before[message] === at,
+    );
+    this.#context.updateSettingsNow({ rungReminders: Object.fromEntries(rung) });
   }
 
   bookmarkMessage({ isOn, message }: GroupArgs<'bookmarkMessage'>): boolean {
@@ -88,7 +88,7 @@ export class Bookmarks {
 
   remove(messages: readonly MessageId[]): void {
     const { emit, ref, settingsStore } = this.#context;
-    this.endReminders(messages);
+    this.#endReminders(messages);
     const removed = new Set(messages);
     const all = settingsStore.bookmarks();
     const kept = all.filter(({ group, message }) => group !== ref || !removed.has(message));

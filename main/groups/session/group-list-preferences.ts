@@ -9,6 +9,8 @@ import { wallNow } from '../../util/clock.ts';
 import type { SessionContext } from '../session-context.ts';
 import type { GroupSettings } from '../settings/settings-schema.ts';
 import { JUST_AFTER } from '../synced/synced-values.ts';
+import type { TopicId } from '../../../shared/model.ts';
+import { topicLevelsOf } from '../reading/read-state.ts';
 
 export class GroupListPreferences {
   readonly #context: SessionContext;
@@ -74,10 +76,11 @@ export class GroupListPreferences {
 
   /** Another member's message takes the group out of the archive, unless the group is muted for it. */
   onReceived({
-    isMention,
     writtenAt,
+    ...message
   }: {
     readonly isMention: boolean;
+    readonly topic?: TopicId | undefined;
     readonly writtenAt: number;
   }): void {
     const { groupSettings: stored, listPlace } = this.#context;
@@ -86,7 +89,7 @@ export class GroupListPreferences {
     if (writtenAt <= listPlace.at && stored.archivedHereAt !== listPlace.at) return;
     const level = notificationLevelAt(stored, wallNow()) ?? 'all';
     // This device may read the message late, when the user has archived the group again on another.
-    if (notifies({ level }, { isMention }))
+    if (notifies({ level, topicLevels: topicLevelsOf(this.#context) }, message))
       this.#context.setListPlace('archived', false, JUST_AFTER);
   }
 }

@@ -212,8 +212,8 @@ export const cachesSchema = v.object({
   lastSentElsewhere: v.optional(v.object({ seq: number, sentAt: number })),
   /** The keys of the newest reminders of events, so that a restart repeats none. */
   reminded: v.optional(v.array(v.string())),
-  /** The reminders of saved messages that have rung on this device and are still stored, each as its message and time. */
-  rungReminders: v.optional(v.array(v.string())),
+  /** The reminders of saved messages that have rung on this device: the time of each, by its message. */
+  rungReminders: v.optional(v.record(v.string(), number)),
   /** What the label of a direct chat's partner has after their name: “ (2)”. */
   titleSuffix: v.optional(v.string()),
   /** See `GroupCard.knownUninformed`. */

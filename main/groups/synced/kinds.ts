@@ -97,7 +97,7 @@ const KINDS = {
   ...OFFERED_KINDS,
   ...PROFILE_KINDS,
   starredTopic: about('group', v.boolean(), topic),
-  /** When to remind the user of a saved message; null once that is over. */
+  /** When to remind the user of a saved message; null once they have removed the reminder. */
   reminder: about('group', v.nullable(integer(0, TIME_MAX)), message),
   block: about('group', v.boolean(), key),
   /** By the origin of the closed chat or group, which carries no note any more. */

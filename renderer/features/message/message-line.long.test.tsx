@@ -124,6 +124,7 @@ test.each([
   const offered = screen.getAllByRole('menuitem').map((item) => item.textContent);
   expect(offered).toEqual([
     'Add to saved messages',
+    'Remind me',
     'Copy text',
     'Copy number #42',
     'Select',

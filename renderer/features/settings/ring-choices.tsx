@@ -3,7 +3,6 @@ import { useEffect, useEffectEvent, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
 import { QUIET_HOURS } from '../../../shared/mute.ts';
 import { OWN_WORDS_LENGTH_MAX } from '../../../shared/view/own-words.ts';
-import { useCapabilities } from '../../hooks/use-capabilities.ts';
 import { useSettings } from '../../hooks/use-settings.ts';
 import { Field } from '../../ui/field.tsx';
 import { ToggleField } from '../../ui/toggle.tsx';
@@ -44,7 +43,6 @@ export function QuietHoursFields() {
   // A time that is half typed is empty.
   const [unfinished, setUnfinished] = useState<string | null>(null);
   const [from = '', until = ''] = (unfinished ?? quietHours).split('-');
-  const { host } = useCapabilities();
   const texts = t.settings.quietHours;
 
   function change(hours: string): void {
@@ -57,7 +55,7 @@ export function QuietHoursFields() {
     <>
       <ToggleField
         label={texts.label}
-        hint={host === 'desktop' ? texts.hint : `${texts.hint} ${texts.hintInPage}`}
+        hint={texts.hint}
         checked={quietHours !== ''}
         onChange={(isOn) => change(isOn ? FIRST_QUIET_HOURS : '')}
       />

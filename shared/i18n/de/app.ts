@@ -157,9 +157,7 @@ export const app = {
     },
     quietHours: {
       label: 'Ruhezeit',
-      hint: 'Dann klingelt keine Nachricht. Anrufe und Erinnerungen schon.',
-      hintInPage:
-        'Die Apps der anderen erfahren diese Zeiten, weil sie dein Handy klingeln lassen.',
+      hint: 'Dann klingelt keine Nachricht, wohl aber Anrufe, Erinnerungen und Hinweise wie Einladungen. Wenn dein Handy Benachrichtigungen bekommt, erfahren die Apps der anderen diese Zeiten und seine Zeitzone.',
       from: 'Von',
       until: 'Bis',
       empty: 'Wähle zwei verschiedene Zeiten.',

@@ -152,8 +152,7 @@ export const app = {
     },
     quietHours: {
       label: 'Quiet hours',
-      hint: 'No message rings then. Calls and reminders still do.',
-      hintInPage: 'The other members’ apps learn these hours, since they ring your phone.',
+      hint: 'No message rings then, but calls, reminders and notices such as invitations do. If your phone gets notifications, the other members’ apps learn these hours and its time zone.',
       from: 'From',
       until: 'Until',
       empty: 'Choose two different times.',

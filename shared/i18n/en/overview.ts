@@ -41,7 +41,7 @@ export const overview = {
       tomorrow: 'Tomorrow morning',
       nextWeek: 'On Monday morning',
       atTime: 'At a time…',
-      cancel: 'Cancel the reminder',
+      cancel: 'Remove the reminder',
       when: 'Day and time',
       past: 'Choose a time in the future.',
       hint: 'If Lockstep is not running then, it reminds you at its next start.',
