@@ -47,7 +47,7 @@ const oldestNode = nodePackage === null ? [22, 18] : [20, 19];
  * @property {boolean} [namespaces] `ip` for the tests in network namespaces, where it can be installed
  * @property {boolean} [internet] the packages that tests need to simulate the internet, if they can be installed
  * @property {boolean} [webKit] WebKit for the tests of the phone's page, where it can be installed
- * @property {boolean} [languages] Python and Go for the tests of the judge, where they can be installed
+ * @property {boolean} [languages] Python and the compilers for the tests of the judge, where they can be installed
  * @property {boolean} [tmux] tmux for the tests in a pseudo-terminal, where it can be installed
  * @property {boolean} [wine] Wine for the test of a peer on Windows, where it can be installed
  * @property {boolean} [workerd] Cloudflare's runtime for the test of the forwarder, where it has a build

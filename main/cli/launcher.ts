@@ -80,7 +80,10 @@ function reportOldNode(): void {
 
 if (process.argv[2] === 'judge') {
   // The judge needs no addon, and starts its many processes faster from a small one.
-  process.exitCode = await (await import('../judge/command.ts')).runJudge(process.argv.slice(3));
+  const { runJudge } = await import('../judge/command.ts');
+  const runsTypeScript = Boolean(Reflect.get(process.features, 'typescript'));
+  const node = (runsTypeScript ? null : bundledNode()) ?? process.execPath;
+  process.exitCode = await runJudge(process.argv.slice(3), node);
 } else if (isNewEnough()) {
   dropEmptyVariables(process.env);
   if (process.env[LAUNCHER] === String(process.ppid)) {

@@ -1,9 +1,18 @@
 /** Names the cause and the remedy when a program gives no usable answer. Each text continues "The program …". */
-import { closeSync, existsSync, openSync, readSync, statSync } from 'node:fs';
+import {
+  accessSync,
+  closeSync,
+  constants,
+  existsSync,
+  openSync,
+  readSync,
+  statSync,
+} from 'node:fs';
 import { delimiter, extname, join, resolve } from 'node:path';
 import type { Misbehaviour } from '../../shared/judge/failure.ts';
 import { TO_STANDARD_ERROR } from '../../shared/judge/lines.ts';
 import { excerpt, quoted } from '../../shared/judge/wording.ts';
+import { quoteErrorOutput } from './error-output.ts';
 import {
   type Command,
   type Ending,
@@ -20,8 +29,19 @@ export interface Diagnosis {
 const PYTHONS = ['python3', 'python', 'py'];
 /** The exit code of the stand-in that Windows has for a Python that is not installed. */
 const WINDOWS_STORE_EXIT = 9009;
-const PRINTED_LINES_MAX = 12;
 const LAST_WORDS_MS = 1_000;
+/** The errors of a system that has run out of processes, memory or open files. */
+const EXHAUSTED = new Set(['EAGAIN', 'ENOMEM', 'EMFILE', 'ENFILE']);
+
+/** Says how the machine has kept the program from answering; null if it has not. */
+export function hindranceOf(reply: Reply): string | null {
+  if (reply.kind === 'starved') return 'The machine was too busy to run the program.';
+  if (reply.kind === 'unstarted' && EXHAUSTED.has(reply.code))
+    return `The machine was too busy to start the program: the system says ${reply.code}.`;
+  if (reply.kind === 'ended' && reply.status === 'SIGKILL')
+    return 'The program was killed, which the system does when memory runs out.';
+  return null;
+}
 
 /** `printed` is what the process has written to standard error for this event. */
 export async function diagnose(
@@ -48,6 +68,8 @@ export async function diagnose(
         kind: 'silent',
         deed: explainSilence(await program.closeInput(LAST_WORDS_MS), printed),
       };
+    case 'starved':
+      return { kind: 'silent', deed: 'got no processor in time.' };
     default:
       return diagnoseEnding(reply, command, printed);
   }
@@ -81,10 +103,7 @@ function diagnoseEnding(ending: Ending, command: Command, printed: string): Diag
 }
 
 function quotePrinted(printed: string): string {
-  if (printed === '') return '';
-  const lines = printed.split('\n').slice(-PRINTED_LINES_MAX);
-  const quotes = lines.map((line) => `  | ${/^ */.exec(line)?.[0]}${excerpt(line)}`);
-  return ` Its standard error says:\n${quotes.join('\n')}`;
+  return printed === '' ? '' : ` Its standard error says:\n${quoteErrorOutput(printed)}`;
 }
 
 /** The mistakes of a command line; null if it has none of them. */
@@ -107,20 +126,39 @@ function explainCall(ending: Ending, { args, cwd, file }: Command): string | nul
     return `This computer has no "${file}". ${other === undefined ? 'Install Python 3.' : `Use "${other}" in its place.`}`;
   }
   if (ending.kind !== 'unstarted') return null;
+  const isPath = file.includes('/');
+  if (isPath && ending.code === 'EACCES' && startOf(path) !== '' && !isExecutable(path))
+    return `${quoted(file)} lacks the permission to be executed, as after unpacking a ZIP file. Give it that with: chmod +x ${file}`;
+  const interpreter = /^#!\s*(\S+)/.exec(startOf(path))?.[1];
+  if (isPath && isMissing && interpreter !== undefined)
+    return `This computer has no ${quoted(interpreter)}, which the first line of ${quoted(file)} names.`;
   if (existsSync(path)) {
     const runner = { '.py': 'python3', '.ts': 'node', '.js': 'node', '.go': 'go run' }[
       extname(file)
     ];
-    return `${quoted(file)} can't be run by this name. Put ${runner === undefined ? './ or its interpreter' : `"${runner}"`} before it.`;
+    const unknown = isPath ? 'its interpreter' : './ or its interpreter';
+    return `${quoted(file)} can't be run by this name. Put ${runner === undefined ? unknown : `"${runner}"`} before it.`;
   }
   if (!isMissing) return null;
   if (/^\S+ /.test(file) && isInPath(file.split(' ', 1)[0] ?? ''))
     return `${quoted(file)} is a program with its arguments. Leave out the quotes around them.`;
+  if (process.platform === 'win32' && isInPath(file, '.cmd'))
+    return `${quoted(file)} is a batch file, which only a shell can start. Put "cmd /c" before it.`;
   return `There is no program ${quoted(file)}, in ${cwd} or in the PATH. Check its name.`;
 }
 
-function isInPath(name: string): boolean {
-  const file = process.platform === 'win32' ? `${name}.exe` : name;
+function isExecutable(path: string): boolean {
+  try {
+    accessSync(path, constants.X_OK);
+    return true;
+  } catch {
+    // The call tells its answer by throwing.
+    return false;
+  }
+}
+
+function isInPath(name: string, windowsExtension = '.exe'): boolean {
+  const file = process.platform === 'win32' ? name + windowsExtension : name;
   return (process.env['PATH'] ?? '')
     .split(delimiter)
     .some((folder) => existsSync(join(folder, file)));

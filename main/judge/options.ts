@@ -11,14 +11,15 @@ import { DEFAULT_RUNS } from '../../shared/judge/stages.ts';
 
 export const USAGE = `Usage: lockstep judge [options] -- PROGRAM ARG…   judges one program
        lockstep judge --starter LANGUAGE          writes a starter: python, go or typescript
-       lockstep judge --class FOLDER [options]    judges each submission in the folder; with
-                                                  -- PROGRAM ARG…, that runs in each one's folder
+       lockstep judge --class FOLDER [options]    judges each submission in a folder or a ZIP file;
+                                                  with -- PROGRAM ARG…, that runs in each one's folder
 From the sources, type "npm run judge --" for "lockstep judge".
 
   --stage NAME   one of ${STAGES.join(', ')}; without it, all
   --seed N       the first run's seed (1)
   --runs N       the runs of each stage, each with the next seed. Without it:
                  ${STAGES.map((stage) => `${stage} ${DEFAULT_RUNS[stage]}`).join(', ')}
+  --only NAME    with --class: judges this submission alone, and leaves points.csv as it is
   --json         prints the verdict as JSON
   --out FOLDER   for diagrams and points (judge-results), or for the starter (this folder)
 
@@ -46,6 +47,7 @@ const OPTIONS = {
   out: text,
   starter: text,
   class: text,
+  only: text,
   json: flag,
   help: flag,
 };
@@ -58,7 +60,9 @@ export type Call =
   | { readonly kind: 'program'; readonly program: Program; readonly examination: Examination }
   | {
       readonly kind: 'class';
-      readonly folder: string;
+      /** A folder or an archive. */
+      readonly classPath: string;
+      readonly only: string | null;
       readonly program: Program | null;
       readonly examination: Examination;
     };
@@ -114,7 +118,14 @@ export function parseCall(argv: readonly string[]): Result<Call, string> {
   };
   const program = file === undefined ? null : { file, args };
   if (values.class !== undefined)
-    return ok({ kind: 'class', folder: resolve(values.class), program, examination });
+    return ok({
+      kind: 'class',
+      classPath: resolve(values.class),
+      only: values.only ?? null,
+      program,
+      examination,
+    });
+  if (values.only !== undefined) return err('--only names a submission, so it needs --class.');
   if (program === null)
     return err('Name the program to judge after "--", as in: -- python3 peer.py');
   return ok({ kind: 'program', program, examination });

@@ -12,11 +12,11 @@ import { drawPlan } from '../../shared/judge/stages.ts';
 import { excerpt } from '../../shared/judge/wording.ts';
 import type { PeerId } from '../../shared/model.ts';
 import type { TraceEvent } from '../../shared/trace/events.ts';
-import { must } from '../../shared/util/assert.ts';
-import { diagnose } from './diagnosis.ts';
+import { assert, must } from '../../shared/util/assert.ts';
+import { diagnose, hindranceOf } from './diagnosis.ts';
 import { type Command, ProgramProcess, type Reply } from './program-process.ts';
 
-/** Real time for the first answer of all, which may include a compilation, and for any other. */
+/** The program's own time (answer-clock.ts) for the first answer of all, which may include a compilation, and for any other. */
 const FIRST_START_MS = 10_000;
 const ANSWER_MS = 3_000;
 /** The answers of a run that take longer than `SLOW_MS` may take this long together. */
@@ -24,8 +24,16 @@ const SLOW_TOTAL_MS_MAX = 5_000;
 const SLOW_MS = 100;
 /** Longer than the timeouts that people choose, so that a program with a real clock answers differently after it. */
 const PAUSE_MS = 2_000;
+/** The judge keeps a run's answers, so their length is bounded to protect its memory. */
+const RUN_LENGTH_MAX = 50_000_000;
 
-export interface Played extends Outcome {
+export interface Attempt {
+  readonly failure: Failure | null;
+  /** How the machine has caused the failure; null if the program has. */
+  readonly hindrance: string | null;
+}
+
+export interface Played extends Outcome, Attempt {
   readonly plan: Plan;
   /** The program's answers, in order. */
   readonly lines: readonly string[];
@@ -48,6 +56,7 @@ export class Player {
   readonly #command: Command;
   readonly #folder = mkdtempSync(join(tmpdir(), 'lockstep-judge-'));
   #errorFiles = 0;
+  #isClosed = false;
   #startPatienceMs = FIRST_START_MS;
 
   constructor(command: Command) {
@@ -57,32 +66,42 @@ export class Player {
   }
 
   readonly close = (): void => {
+    this.#isClosed = true;
     process.off('exit', this.close);
     // On Windows a process that is just ending still holds its file.
     rmSync(this.#folder, { recursive: true, force: true, maxRetries: 10 });
   };
 
+  /** Whether the program answers a start event. A silence may be the machine's doing, so it gets a second attempt. */
+  async probe(): Promise<Attempt> {
+    const first = await this.#probeOnce();
+    const isDoubtful =
+      first.hindrance !== null ||
+      (first.failure?.kind === 'silent' && process.platform !== 'linux');
+    return isDoubtful ? this.#probeOnce() : first;
+  }
+
   /**
    * Gives one process its start event, and learns how long that takes. A twin gets the event and the end of its input, so
    * it answers also if it doesn't flush. That tells such a program from a slow one without a long wait.
    */
-  async probe(): Promise<Failure | null> {
+  async #probeOnce(): Promise<Attempt> {
     const run = new Run(drawPlan('elect', 1));
     const line = JSON.stringify(must(run.next(), 'a run begins with a start').event);
-    const began = performance.now();
     const [program, twin] = [this.#start(true), this.#start(false)];
     const replied = program.ask(line, FIRST_START_MS);
     void twin.ask(line, FIRST_START_MS);
     void twin.closeInput(FIRST_START_MS).then(({ kind }) => {
-      if (kind !== 'silent') program.setPatience(1_000 + 3 * (performance.now() - began));
+      if (kind !== 'silent' && kind !== 'starved') program.setPatience(1_000 + 3 * twin.spentMs);
     });
     const reply = await replied;
-    // The processes of all runs start at once, and share the processors.
-    this.#startPatienceMs = ANSWER_MS + 30 * (performance.now() - began);
+    // The processes of all runs start at once and share the processors, which only Linux's clock leaves out.
+    const factor = process.platform === 'linux' ? 3 : 30;
+    this.#startPatienceMs = ANSWER_MS + factor * (program.spentMs + SLOW_MS);
     twin.kill();
     await this.#handle(run, program, reply, true);
     program.kill();
-    return run.outcome.failure;
+    return { failure: run.outcome.failure, hindrance: hindranceOf(reply) };
   }
 
   async play(plan: Plan, options: PlayOptions = {}): Promise<Played> {
@@ -94,7 +113,8 @@ export class Player {
     // The first processes start side by side.
     const spares = plan.peers.map(() => this.#start(isRecorded));
     const programs = new Map<PeerId, ProgramProcess>();
-    let slowMs = 0;
+    let [slowMs, length] = [0, 0];
+    let hindrance: string | null = null;
     for (let question = run.next(); question !== null && isWanted(); question = run.next()) {
       const { event, peer } = question;
       const isStart = event.event === 'start';
@@ -104,14 +124,14 @@ export class Player {
       }
       if (event.now >= pauseAt) pauseAt = await sleep(PAUSE_MS, Infinity);
       const program = must(programs.get(peer), 'the peer has started');
-      const askedAt = performance.now();
       const reply = await program.ask(
         JSON.stringify(event),
         isStart ? this.#startPatienceMs : ANSWER_MS,
       );
-      const tookMs = performance.now() - askedAt;
-      if (!isStart && tookMs > SLOW_MS) slowMs += tookMs;
+      hindrance = hindranceOf(reply);
+      if (!isStart && program.spentMs >= SLOW_MS) slowMs += program.spentMs;
       if (reply.kind === 'line') {
+        length += reply.line.length;
         const before = expected[lines.push(reply.line) - 1] ?? reply.line;
         if (!isSameAnswer(before, reply.line, plan))
           run.abort('unrepeatable', explainDifference(before, reply.line));
@@ -120,14 +140,21 @@ export class Player {
             'silent',
             'has taken more than 0.1 s of real time for this answer and many others.\nIt must not sleep or wait: answer at once, and set a timer.',
           );
+        else if (length > RUN_LENGTH_MAX)
+          run.abort(
+            'flood',
+            `has printed more than ${RUN_LENGTH_MAX.toLocaleString('en')} characters in one run.\nLook for a list that grows for ever.`,
+          );
       }
       if (!run.isOver) await this.#handle(run, program, reply, isRecorded);
     }
     for (const program of [...spares, ...programs.values()]) program.kill();
-    return { ...run.outcome, plan, lines, events };
+    return { ...run.outcome, hindrance, plan, lines, events };
   }
 
   #start(isRecorded: boolean): ProgramProcess {
+    // After an exception in one run, this ends the runs beside it.
+    assert(!this.#isClosed, 'the player is open');
     return new ProgramProcess(
       this.#command,
       isRecorded ? join(this.#folder, String(this.#errorFiles++)) : null,

@@ -1,6 +1,10 @@
 /** One process of a judged program: it gets a line, and answers with one. Nothing that it does can stall the judge or outlive it. */
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { AnswerClock, TICK_MS } from './answer-clock.ts';
+import { sampleProcess } from './processor-use.ts';
 
 export interface Command {
   readonly file: string;
@@ -14,6 +18,8 @@ export type Reply =
   | { readonly kind: 'surplus'; readonly line: string }
   | { readonly kind: 'overlong' }
   | { readonly kind: 'silent' }
+  /** The machine has not given the program the time to answer. */
+  | { readonly kind: 'starved' }
   | Ending;
 
 export type Ending =
@@ -22,9 +28,9 @@ export type Ending =
   | { readonly kind: 'ended'; readonly status: number | string; readonly rest: string };
 
 export const LINE_LENGTH_MAX = 4_000_000;
-/** Of what a process writes to standard error for one event, the end is kept: an exception comes last. */
-const PRINTED_BYTES_MAX = 3_900;
-const TICK_MS = 100;
+/** Of what a process writes to standard error for one event, both ends are kept: an error's sentence is before or after its stack. */
+const PRINTED_HEAD_BYTES = 900;
+const PRINTED_TAIL_BYTES = 3_000;
 
 /** Python behaves alike on every computer, and in every process: it would otherwise order a set of strings by a random hash. */
 const ENVIRONMENT = { ...process.env, PYTHONHASHSEED: '0', PYTHONUNBUFFERED: '', PYTHONUTF8: '1' };
@@ -42,17 +48,19 @@ export class ProgramProcess {
   readonly #child: ChildProcess | null = null;
   /** Standard error goes to a file, because a second pipe would not tell which event a line belongs to. */
   readonly #errorFile: number | null;
+  readonly #cwd: string;
   #printedBytes = 0;
   #buffer = '';
   /** A reply that came while no event was open. */
   #early: Reply | null = null;
   #resolve: ((reply: Reply) => void) | null = null;
-  /** Counted down by the watchdog's ticks, so the time for which the judge itself was suspended doesn't count. */
-  #patienceMs = 0;
+  /** Of the last event. */
+  #clock: AnswerClock | null = null;
 
   /** Without `errorPath`, standard error is discarded. */
   constructor({ args, cwd, file }: Command, errorPath: string | null) {
     this.#errorFile = errorPath === null ? null : openSync(errorPath, 'a+');
+    this.#cwd = cwd;
     running.add(this);
     watchdog ??= setInterval(() => {
       for (const one of running) one.#tick();
@@ -82,6 +90,11 @@ export class ProgramProcess {
     this.#child.stdout?.setEncoding('utf8').on('data', (chunk: string) => this.#feed(chunk));
   }
 
+  /** The program's own time for the last event. */
+  get spentMs(): number {
+    return this.#clock?.spentMs ?? 0;
+  }
+
   ask(line: string, patienceMs: number): Promise<Reply> {
     this.#child?.stdin?.write(`${line}\n`);
     return this.#nextReply(patienceMs);
@@ -95,19 +108,30 @@ export class ProgramProcess {
 
   /** Gives up the open event after this long. */
   setPatience(ms: number): void {
-    this.#patienceMs = ms;
+    this.#clock?.allow(ms);
   }
 
-  /** What the process has written to standard error since the last call. */
+  /** What the process has written to standard error since the last call. Paths in its own folder are relative. */
   takePrinted(): string {
-    if (this.#errorFile === null) return '';
-    const { size } = fstatSync(this.#errorFile);
-    const from = Math.max(this.#printedBytes, size - PRINTED_BYTES_MAX);
-    const cut = from > this.#printedBytes ? '…' : '';
-    const bytes = Buffer.alloc(Math.max(0, size - from));
-    readSync(this.#errorFile, bytes, 0, bytes.length, from);
+    const file = this.#errorFile;
+    if (file === null) return '';
+    const read = (from: number, length: number): string => {
+      const bytes = Buffer.alloc(Math.max(0, length));
+      readSync(file, bytes, 0, bytes.length, from);
+      return bytes.toString();
+    };
+    const [from, { size }] = [this.#printedBytes, fstatSync(file)];
     this.#printedBytes = size;
-    return cut + bytes.toString().replaceAll('\r\n', '\n').trimEnd();
+    if (size === from) return '';
+    const text =
+      size - from > PRINTED_HEAD_BYTES + PRINTED_TAIL_BYTES
+        ? `${read(from, PRINTED_HEAD_BYTES)}\n…${read(size - PRINTED_TAIL_BYTES, PRINTED_TAIL_BYTES)}`
+        : read(from, size - from);
+    return text
+      .replaceAll(`${pathToFileURL(this.#cwd).href}/`, '')
+      .replaceAll(this.#cwd + sep, '')
+      .replaceAll('\r\n', '\n')
+      .trimEnd();
   }
 
   kill(): void {
@@ -126,7 +150,7 @@ export class ProgramProcess {
   #killTree(child: ChildProcess, pid: number): void {
     if (isWindows) {
       // taskkill is slow. The processes behind a launcher that waits for an event end with their input.
-      if (this.#patienceMs <= 0)
+      if (this.#clock?.state !== 'running')
         spawnSync('taskkill', ['/pid', String(pid), '/t', '/f'], { windowsHide: true });
       child.kill();
       return;
@@ -140,16 +164,25 @@ export class ProgramProcess {
 
   #nextReply(patienceMs: number): Promise<Reply> {
     if (this.#early !== null) return Promise.resolve(this.#early);
-    this.#patienceMs = patienceMs;
+    const pid = this.#child?.pid;
+    this.#clock = new AnswerClock(patienceMs, () =>
+      pid === undefined || process.platform !== 'linux' ? null : sampleProcess(pid),
+    );
     return new Promise((resolve) => {
       this.#resolve = resolve;
     });
   }
 
   #tick(): void {
-    if (this.#resolve === null) return;
-    this.#patienceMs -= TICK_MS;
-    if (this.#patienceMs <= 0) this.#reply({ kind: 'silent' });
+    const [resolve, clock] = [this.#resolve, this.#clock];
+    if (resolve === null || clock === null) return;
+    const ms = clock.tick();
+    // A program that sleeps may have answered already. Node reads the pipes before it runs an immediate.
+    setImmediate(() => {
+      if (this.#resolve !== resolve) return;
+      clock.charge(ms);
+      if (clock.state !== 'running') this.#reply({ kind: clock.state });
+    });
   }
 
   #feed(chunk: string): void {

@@ -80,7 +80,7 @@ async function findLowestFailure(
   return lowest;
 }
 
-/** Repeats a failed run with a recording, and shrinks it. Only a silence can turn out to be no failure. */
+/** Repeats a failed run with a recording, and shrinks it. Only a silence or the machine's doing can turn out to be no failure. */
 async function examine(player: Player, suspect: FailedRun, task: StageTask): Promise<Played> {
   const { failure, lines, plan } = suspect;
   task.onProgress(`seed ${plan.seed} fails; looking for its cause`);
@@ -93,10 +93,16 @@ async function examine(player: Player, suspect: FailedRun, task: StageTask): Pro
     }),
     shrink(player, suspect, task),
   ]);
-  if (!hasFailed(repeated)) return failure.kind === 'silent' ? repeated : suspect;
+  if (isDoubtful(suspect)) return repeated;
+  if (!hasFailed(repeated) || isDoubtful(repeated)) return suspect;
   if (repeated.failure.kind !== failure.kind || shrunk === suspect) return repeated;
   const recorded = await player.play(shrunk.plan, { isRecorded: true, expected: shrunk.lines });
-  return hasFailed(recorded) ? recorded : repeated;
+  return hasFailed(recorded) && !isDoubtful(recorded) ? recorded : repeated;
+}
+
+/** Whether a busy machine can cause this failure. */
+function isDoubtful({ failure, hindrance }: FailedRun): boolean {
+  return failure.kind === 'silent' || hindrance !== null;
 }
 
 /** Leaves out faults and writes while the run fails in the same way, until no single one can be left out. */
@@ -107,7 +113,7 @@ async function shrink(
 ): Promise<FailedRun> {
   const { kind } = suspect.failure;
   // Each such run would take seconds, or prove nothing.
-  if (kind === 'silent' || kind === 'flood' || kind === 'unrepeatable') return suspect;
+  if (isDoubtful(suspect) || kind === 'flood' || kind === 'unrepeatable') return suspect;
   let best = suspect;
   const passing = new Set<string>();
   let runs = 0;

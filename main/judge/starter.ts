@@ -6,13 +6,15 @@ import { commandLineOf } from './command-line.ts';
 import go from './starters/peer.go.in?raw';
 import python from './starters/peer.py.in?raw';
 import typescript from './starters/peer.ts.in?raw';
-import { PYTHON } from './submissions.ts';
+import { PYTHON } from './tools.ts';
 
 const STARTERS = {
   python: { file: 'peer.py', source: python },
   go: { file: 'peer.go', source: go },
   typescript: { file: 'peer.ts', source: typescript },
 } as const;
+
+export const STARTER_TEXTS: readonly string[] = Object.values(STARTERS).map(({ source }) => source);
 
 export type Language = keyof typeof STARTERS;
 

@@ -11,6 +11,7 @@ import { commandLineOf } from './command-line.ts';
 import { Player } from './player.ts';
 import type { Command } from './program-process.ts';
 import { type FailedRun, judgeStage } from './stage-judge.ts';
+import { startTimeLimit } from './time-limit.ts';
 
 /** The folder of the bundle has the playground's beside it, in dist/ and in the package. */
 const PLAYGROUND = join(dirname(fileURLToPath(import.meta.url)), '..', 'playground', 'index.html');
@@ -44,12 +45,32 @@ export interface StageVerdict {
   readonly failure: ReportedFailure | null;
 }
 
+/** Why a program gets no points, and no 0 either: the cause may lie outside the student's work. */
+export interface NotJudged {
+  readonly reason:
+    | 'missing-tool'
+    | 'no-program'
+    | 'ambiguous'
+    | 'unreadable'
+    | 'busy'
+    | 'out-of-time'
+    | 'judge-failed';
+  readonly text: string;
+}
+
 export interface Verdict {
-  /** The number of stages that have passed. */
+  /** The number of stages that have passed. It is no grade unless `notJudged` is null. */
   readonly points: number;
   readonly stages: readonly StageVerdict[];
   /** Why the program could not be judged, or not to the end. */
   readonly error: string | null;
+  readonly notJudged: NotJudged | null;
+}
+
+export interface Candidate {
+  readonly command: Command;
+  /** The judge's arguments that name this program, for the command that repeats a run. */
+  readonly naming: readonly string[];
 }
 
 export interface Observer {
@@ -57,10 +78,11 @@ export interface Observer {
   readonly onStage: (verdict: StageVerdict) => void;
 }
 
+/** `problem` is a text if it is the program's doing. */
 export function verdictOf(
   wanted: readonly Stage[],
   judged: readonly StageVerdict[],
-  error: string | null,
+  problem: string | NotJudged | null,
 ): Verdict {
   const skipped = wanted.slice(judged.length).map((stage): StageVerdict => ({
     stage,
@@ -70,22 +92,27 @@ export function verdictOf(
     failure: null,
   }));
   const points = judged.filter(({ result }) => result === 'passed').length;
-  return { points, stages: [...judged, ...skipped], error };
+  const stages = [...judged, ...skipped];
+  return problem === null || typeof problem === 'string'
+    ? { points, stages, error: problem, notJudged: null }
+    : { points, stages, error: `Not judged: ${problem.text}`, notJudged: problem };
 }
 
 export async function judgeProgram(
-  command: Command,
+  { command, naming }: Candidate,
   examination: Examination,
   observer: Observer,
   minutesMax = Infinity,
 ): Promise<Verdict> {
   const { stages, seed } = examination;
-  const deadline = performance.now() + minutesMax * 60_000;
+  const hasTime = startTimeLimit(minutesMax * 60_000);
   const player = new Player(command);
   const judged: StageVerdict[] = [];
   try {
-    const problem = await player.probe();
-    if (problem !== null) return verdictOf(stages, [], problem.text);
+    const probed = await player.probe();
+    if (probed.hindrance !== null)
+      return verdictOf(stages, [], { reason: 'busy', text: probed.hindrance });
+    if (probed.failure !== null) return verdictOf(stages, [], probed.failure.text);
     for (const stage of stages) {
       const wanted = examination.runs ?? DEFAULT_RUNS[stage];
       const { failed, runs, simulatedMs } = await judgeStage(player, {
@@ -93,15 +120,16 @@ export async function judgeProgram(
         firstSeed: seed,
         runs: wanted,
         onProgress: (text) => observer.onProgress(`${stage}: ${text}`),
-        hasTime: () => performance.now() < deadline,
+        hasTime,
       });
       if (failed === null && runs < wanted)
-        return verdictOf(
-          stages,
-          judged,
-          `The program is too slow: after ${minutesMax} minutes it was still in the stage ${stage}. Judge it alone, which has no such limit.`,
-        );
-      const failure = failed && report(failed, command, examination.out);
+        return verdictOf(stages, judged, {
+          reason: 'out-of-time',
+          text: `After ${minutesMax} minutes the program was still in the stage ${stage}. Judge it alone with --only, which has no such limit.`,
+        });
+      if (failed?.hindrance)
+        return verdictOf(stages, judged, { reason: 'busy', text: failed.hindrance });
+      const failure = failed && report(failed, naming, examination.out);
       const result = failure === null ? 'passed' : failure.rule === null ? 'unusable' : 'failed';
       const verdict = {
         stage,
@@ -121,7 +149,7 @@ export async function judgeProgram(
   }
 }
 
-function report(failed: FailedRun, { args, file }: Command, out: string): ReportedFailure {
+function report(failed: FailedRun, naming: readonly string[], out: string): ReportedFailure {
   const { failure, plan, steps, story } = failed;
   const writes = steps.filter(({ action }) => action.kind === 'write').length;
   return {
@@ -139,9 +167,7 @@ function report(failed: FailedRun, { args, file }: Command, out: string): Report
       String(plan.seed),
       '--runs',
       '1',
-      '--',
-      file,
-      ...args,
+      ...naming,
     ]),
   };
 }

@@ -112,11 +112,14 @@ function missingWine() {
     : [];
 }
 
-/** What the long tests need to run the judge's starters. */
+/** What the long tests need to judge a program in each language. */
 function missingLanguages() {
   return missingOf([
     [findInPath('python3'), 'python3'],
     [findInPath('go'), 'golang-go'],
+    [findInPath('javac'), 'default-jdk-headless'],
+    [findInPath('g++'), 'g++'],
+    [findInPath('rustc'), 'rustc'],
   ]);
 }
 

@@ -67,6 +67,14 @@ const FIELDS: Readonly<Record<string, readonly string[]>> = {
 export const TO_STANDARD_ERROR =
   'Standard output is for answers alone: write debugging lines to standard error.';
 
+/** JSON.stringify and the comparison of two answers recurse, so a much deeper answer would overflow the judge's stack. */
+const NESTING_MAX = 500;
+
+function isDeeperThan(levels: number, value: unknown): boolean {
+  if (typeof value !== 'object' || value === null) return false;
+  return levels === 0 || Object.values(value).some((part) => isDeeperThan(levels - 1, part));
+}
+
 /** Parses a program's line. The error says what is wrong with it, and the remedy. */
 export function parseAnswer(line: string, peers: readonly PeerId[]): Result<Answer, string> {
   const json = parseJson(line);
@@ -76,11 +84,20 @@ export function parseAnswer(line: string, peers: readonly PeerId[]): Result<Answ
       : `${TO_STANDARD_ERROR} The shortest answer is {}.`;
     return err(`printed a line that is no JSON object: ${excerpt(line)}\n${remedy}`);
   }
+  // Each level takes two brackets.
+  if (line.length > 2 * NESTING_MAX && isDeeperThan(NESTING_MAX, json))
+    return err(
+      `answered with more than ${NESTING_MAX} levels of objects and lists: ${excerpt(line)}\nLook for a body or a stored value that is wrapped into itself again and again.`,
+    );
   const parsed = v.safeParse(answerSchema, json, { abortEarly: true });
   if (!parsed.success) return err(explain(parsed.issues[0], line));
   const { leader, send } = parsed.output;
   const stranger = send?.find(({ to }) => !peers.includes(to));
   const known = `The peers are ${listOf(peers)}: take them from "peers" in the start event.`;
+  if (stranger?.to === 0)
+    return err(
+      `sent a message to 0.\n${known}\nA message to 0 usually means that no leader was known yet. Keep it until there is one.`,
+    );
   if (stranger !== undefined) return err(`sent a message to ${stranger.to}.\n${known}`);
   if (typeof leader === 'number' && !peers.includes(leader))
     return err(`named ${leader} as the leader.\n${known} For no leader, answer "leader":null.`);
