@@ -234,6 +234,9 @@ describe.runIf(canRun)('the judge', () => {
     save('class/throws/peer.js', ELECT_PEERS.javaScript.replace('me = id', 'me = id.disk.log'));
     save('class/twice/v1/peer.py', 'a');
     save('class/twice/v2/peer.py', 'b');
+    save('class/x killed.py', slipping('if not answer: os.kill(os.getpid(), 9)'));
+    save('class/x links/peer.c', 'int parse(void);\nint main(void) { return parse(); }');
+    save('class/x links/Makefile', 'LDLIBS = -lcjson');
     save('class/wrong go/peer.go', 'package main\nfunc main() { oops }');
     for (const language of ['python', 'go', 'typescript'])
       await judge(['--starter', language, '--out', `class/starter ${language}`]);
@@ -242,7 +245,7 @@ describe.runIf(canRun)('the judge', () => {
       PIDS,
     });
     expect(code).toBe(0);
-    expect(out).toContain('9 submissions judged, and 2 not judged');
+    expect(out).toContain('9 submissions judged, and 4 not judged');
     const unelected = expect.stringContaining('named no leader');
     expect(rowsIn('points').map((row) => row.slice(0, 4))).toEqual([
       ['name', 'elect', 'points', 'remark'],
@@ -257,6 +260,8 @@ describe.runIf(canRun)('the judge', () => {
       ['throws', '0', '0', expect.stringMatching(/says: \| peer\.js:4 .*TypeError: Cannot read/)],
       ['twice', '', '', expect.stringMatching(/^Not judged: .*ambiguous/)],
       ['wrong go', '0', '0', expect.stringContaining('undefined: oops')],
+      ['x killed.py', '', '', expect.stringMatching(/^Not judged: .*memory/)],
+      ['x links', '', '', expect.stringMatching(/^Not judged: .*library/)],
     ]);
     const grades = JSON.parse(readFileSync(join(folder, 'points', 'points.json'), 'utf8'));
     expect(grades[1]).toMatchObject({ name: '007', points: 1, notJudged: null });
@@ -271,7 +276,7 @@ describe.runIf(canRun)('the judge', () => {
     const words = repeat.match(/'[^']*'|\S+/g).map((word) => word.replaceAll("'", ''));
     const again = await judge(['--out', 'points', ...words.slice(2)]);
     expect([again.code, again.out]).toEqual([1, expect.stringContaining(text)]);
-    expect(rowsIn('points')).toHaveLength(12);
+    expect(rowsIn('points')).toHaveLength(14);
   });
 
   test('judges Moodle’s download in every language, and leaves no file behind', async () => {
@@ -287,7 +292,7 @@ describe.runIf(canRun)('the judge', () => {
         tarGzOf({ 'peer.go': go, 'peer_test.go': 'oops', peer: '\0' }),
         'hw.tgz.d/peer.go',
       ],
-      ['peer.ts', typeScript],
+      ['PEER.TS', typeScript],
       ['peer.js', javaScript],
       ['my peer.java', `\ufeff${java}`],
       ['hw.zip', await zipOf({ 'peer.c': c, 'scraps.c': 'oops' }), 'hw.zip.d/peer.c'],
@@ -300,7 +305,10 @@ describe.runIf(canRun)('the judge', () => {
       ],
     ];
     const nameOf = (index) => `Bo Li_${101 + index}_assignsubmission_file`;
-    const entries = handedIn.map(([file, content], index) => [`${nameOf(index)}/${file}`, content]);
+    const entries = handedIn.map(([file, content], index) => [
+      `${nameOf(index)}/${String(file)}`,
+      content,
+    ]);
     save('moodle.zip', await zipOf(Object.fromEntries(entries)));
     const TMPDIR = mkdtempSync(join(folder, 'temporary '));
     await judge(['--class', 'moodle.zip', ...ONE_RUN, '--out', 'moodle'], {

@@ -138,7 +138,7 @@ export class Player {
         else if (slowMs > SLOW_TOTAL_MS_MAX)
           run.abort(
             'silent',
-            'has taken more than 0.1 s of real time for this answer and many others.\nIt must not sleep or wait: answer at once, and set a timer.',
+            'has taken more than 0.1 s for this answer and many others.\nIt must not sleep or wait: answer at once, and set a timer.',
           );
         else if (length > RUN_LENGTH_MAX)
           run.abort(

@@ -54,7 +54,7 @@ export class Builder {
     mkdirSync(bin, { recursive: true });
     const project: Project = {
       tool,
-      main,
+      main: { ...main, path: paths[0] ?? main.path },
       sources: paths.map((path) => `./${posix.relative(buildFolder, path)}`),
       files,
       folder,
@@ -71,12 +71,15 @@ export class Builder {
   }
 }
 
-/** Returns the source's new path. */
+/** Gives a source the text and the name that its tool needs, with an extension in lower case. Returns its new path. */
 function mend(source: Source, folder: string): string {
   const mended = source.language.mend?.(source);
-  if (mended === undefined) return source.path;
-  writeFileSync(join(folder, source.path), mended.text);
-  const path = posix.join(posix.dirname(source.path), mended.name);
+  if (mended !== undefined) writeFileSync(join(folder, source.path), mended.text);
+  const name = mended?.name ?? posix.basename(source.path);
+  const path = posix.join(
+    posix.dirname(source.path),
+    name.replace(/\.\w+$/, (extension) => extension.toLowerCase()),
+  );
   // A file of that name is an older copy or the untouched starter, or this one in another case.
   if (path !== source.path) renameSync(join(folder, source.path), join(folder, path));
   return path;

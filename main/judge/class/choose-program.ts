@@ -1,12 +1,11 @@
 /** Decides which of a submission's files is the program. Where the rules leave several, it makes no guess. */
-import { posix } from 'node:path';
+import { basename, dirname, extname, relative } from 'node:path/posix';
 import { listOf, quoted } from '../../../shared/judge/wording.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import type { NotJudged } from '../verdict.ts';
 import { LANGUAGES, type Source } from './languages.ts';
 import type { Copy } from './unpack.ts';
 
-const { basename, dirname, extname } = posix;
 const NAMES_MAX = 5;
 const TEST =
   /(?:^|\/)(?:tests?\/|test_[^/]*$)|[._]test\.\w+$|[a-z]Tests?\.java$|\.(?:spec|config)\.\w+$/;
@@ -150,7 +149,7 @@ function companionsOf(main: Source, sources: readonly Source[]): readonly Source
   const companions = own
     .filter((source) => source !== main && !isEntry(source))
     .filter(({ path }) => {
-      const rest = posix.relative(dirname(main.path), path);
+      const rest = relative(dirname(main.path), path);
       return (
         !TEST.test(rest) && !OLD.test(rest) && !otherFolders.some((folder) => isBelow(path, folder))
       );

@@ -1,8 +1,7 @@
 /** The languages of a class: which files are their sources, and how a program is built and run. */
-import { posix } from 'node:path';
+import { basename, dirname, extname } from 'node:path/posix';
 import { PYTHON, type Tool, typeScriptTool, type Words } from '../tools.ts';
 
-const { basename, dirname, extname } = posix;
 const isWindows = process.platform === 'win32';
 
 export interface Source {
@@ -172,7 +171,7 @@ export const LANGUAGES = {
     run: compiled,
   },
   cPlusPlus: {
-    sources: /\.(?:cpp|cc|cxx|c\+\+)$/i,
+    sources: /\.(?:C|cpp|CPP|cc|CC|cxx|CXX|c\+\+)$/,
     entry: C_MAIN,
     tool: tool(['c++', 'g++', 'clang++'], '--version'),
     build: cCompiler('-std=gnu++20'),
