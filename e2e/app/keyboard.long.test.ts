@@ -294,6 +294,9 @@ test('a long chat from an iPhone becomes one file, which is read, searched and s
   await card.getByRole('button', { name: t.archive.read }).click();
   await page.getByText(t.archive.broughtBy('Ada', 'WhatsApp')).waitFor();
   const list = page.getByRole('region', { name: t.archive.messages });
+  await list.locator(`[data-index="${count - 1}"]`).waitFor();
+  await list.press('Home');
+  await list.locator('[data-index="0"]').waitFor();
   const further = async (): Promise<number> => {
     await list.evaluate((element) => element.scrollBy(0, 4_000));
     return Number(await list.locator('li').first().getAttribute('data-index'));

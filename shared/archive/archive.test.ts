@@ -97,9 +97,9 @@ test.each([
   [good.replace('archive 1', 'archive 2'), { kind: 'not-archive' }],
   [good.replace('WhatsApp', 'Ben, who signed it'), { kind: 'not-archive' }],
   [good.replace('Messages: 1', 'Messages: 2'), { kind: 'damaged' }],
-  [good.replace('12-09', '13-09'), { kind: 'bad-line', line: 7 }],
+  [good.replace(/12-09(?=.*\t)/, '13-09'), { kind: 'bad-line', line: 8 }],
   [good + '\t\n'.repeat(300_000), { kind: 'too-long', line: expect.any(Number) }],
-  [good + 'a'.repeat(2_000_000), { kind: 'too-long', line: 8 }],
+  [good + 'a'.repeat(2_000_000), { kind: 'too-long', line: 9 }],
 ])('a hostile archive is refused %#', async (text, error) => {
   expect(await read(text)).toEqual({ ok: false, error });
 });

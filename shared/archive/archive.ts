@@ -2,6 +2,7 @@
 import { truncateToLength } from '../markup/truncate.ts';
 import { err, ok, type Result } from '../util/result.ts';
 import { isLocalTime, type LocalTime } from './calendar.ts';
+import { formatPeriods, type Period } from './coverage.ts';
 
 /** Small enough that members download an archive automatically. */
 export const ARCHIVE_BYTES_MAX = 64_000_000;
@@ -10,7 +11,7 @@ export const ARCHIVE_MESSAGES_MAX = 500_000;
 export const MESSAGE_LENGTH_MAX = 200_000;
 export const NAME_LENGTH_MAX = 128;
 
-const SOURCES = ['WhatsApp', 'Telegram', 'Slack'] as const;
+export const SOURCES = ['WhatsApp', 'Telegram', 'Slack'] as const;
 
 export interface ArchivedMessage {
   readonly time: LocalTime;
@@ -29,6 +30,18 @@ export interface Archive {
   readonly messages: readonly ArchivedMessage[];
 }
 
+/** The times of the oldest and of the newest message. */
+export type Dates = readonly [first: LocalTime, last: LocalTime];
+
+export interface ArchiveHead extends Omit<Archive, 'messages'> {
+  readonly count: number;
+  readonly dates: Dates | null;
+  /** Slack's id of the channel, or empty. */
+  readonly channelId: string;
+  /** What the import has brought of that channel, in this archive and its further parts. */
+  readonly periods: readonly Period[];
+}
+
 /** Why an export or an archive is refused. Lines count from 1. */
 export type ArchiveError =
   | { readonly kind: 'unknown-format' | 'empty' | 'too-large' | 'too-many' | 'html' | 'encoding' }
@@ -38,7 +51,7 @@ export type ArchiveError =
   | { readonly kind: 'bad-list' | 'long-list'; readonly name: string }
   | { readonly kind: 'bad-dates' | 'too-long' | 'bad-line'; readonly line: number };
 
-const SIGNATURE = 'Lockstep chat archive 1';
+export const SIGNATURE = 'Lockstep chat archive 1';
 const NOTICE = 'A member brought this copy. The people whom it names have not signed it.';
 const ATTACHMENT = ' [attachment left out]';
 const REPLY = ' [reply]';
@@ -70,13 +83,29 @@ export function splitToLimit(message: ArchivedMessage): readonly ArchivedMessage
   return [...parts, rest];
 }
 
+export function datesWith(dates: Dates | null, time: LocalTime): Dates {
+  const [first, last] = dates ?? [time, time];
+  return [time < first ? time : first, time > last ? time : last];
+}
+
 export function* archiveLines({ messages, source, title }: Archive): Generator<string> {
-  yield archiveHead({ source, title }, messages.length);
+  const dates = messages.reduce<Dates | null>((all, { time }) => datesWith(all, time), null);
+  yield archiveHead({ title, source, count: messages.length, dates, channelId: '', periods: [] });
   for (const message of messages) yield linesOfArchived(message);
 }
 
-export function archiveHead({ source, title }: Omit<Archive, 'messages'>, count: number): string {
-  return `${SIGNATURE}\nTitle: ${title}\nFrom: ${source}\nMessages: ${count}\n${NOTICE}\n\n`;
+export function archiveHead(head: ArchiveHead): string {
+  const optional = Object.entries({
+    Dates: head.dates?.join(' to ') ?? '',
+    Channel: head.channelId,
+    Covers: formatPeriods(head.periods),
+  }).map(([name, value]) => (value === '' ? '' : `${name}: ${value}\n`));
+  return `${SIGNATURE}\nTitle: ${head.title}\nFrom: ${head.source}\nMessages: ${head.count}\n${optional.join('')}${NOTICE}\n\n`;
+}
+
+export function headFieldOf(line: string): readonly [name: string, value: string] {
+  const [, name = '', value = ''] = /^(\w+): ?(.{0,1000})/.exec(line) ?? [];
+  return [name, value];
 }
 
 export function linesOfArchived(message: ArchivedMessage): string {
@@ -116,8 +145,7 @@ export async function scanArchive(
       if (line === 1 && text !== SIGNATURE) return err({ kind: 'not-archive' });
       if (isInHead) {
         if (line > HEAD_LINES_MAX) return err({ kind: 'bad-line', line });
-        const [, name = '', value = ''] = /^(\w+): ?(.{0,1000})/.exec(text) ?? [];
-        head.set(name, value);
+        head.set(...headFieldOf(text));
         isInHead = text !== '';
         continue;
       }

@@ -6,12 +6,16 @@ import {
   ARCHIVE_MESSAGES_MAX,
   type ArchivedMessage,
   archiveHead,
+  type Dates,
+  datesWith,
   detachedFrom,
   linesOfArchived,
   splitToLimit,
 } from './archive.ts';
 import { isLocalTime, type LocalTime } from './calendar.ts';
-import { contentOfSlackMessage } from './slack-message.ts';
+import { CoverageBuilder, covers, type Period } from './coverage.ts';
+import { SlackConverter } from './slack-converter.ts';
+import { secondsOf } from './slack-message.ts';
 import { readItems, type SlackChannel, type SlackWorkspace } from './slack-workspace.ts';
 import { archiveErrorOf, type ReaderDeps } from './streams.ts';
 
@@ -22,6 +26,10 @@ export interface ChannelOptions<Piece> {
   readonly store: (bytes: Uint8Array) => Piece;
   /** A day's file has been read. */
   readonly onDay?: () => void;
+  /** Shared by the channels of one import. By default, every other channel is withheld. */
+  readonly converter?: SlackConverter;
+  /** What the group has of the channel. Those messages are skipped. */
+  readonly covered?: readonly Period[];
 }
 
 export interface ReadChannel<Piece> {
@@ -39,16 +47,21 @@ const HELD_MESSAGES_MAX = 100_000;
 const BATCH_LENGTH_MAX = 8_000_000;
 const BATCH_MESSAGES_MAX = 50_000;
 const STRAY_REPLY = '↳ ';
+/** A message's lines begin with its time. */
+const TIME_LENGTH = 16;
 const PIECE_LENGTH = 100_000;
 /** More than any head takes. */
-const HEAD_BYTES = 1_000;
+const HEAD_BYTES = 2_000;
 
 export async function readChannel<Piece>(
-  { names }: SlackWorkspace,
+  workspace: SlackWorkspace,
   channel: SlackChannel,
   host: ReaderDeps,
-  { localTimeOf, onDay, store }: ChannelOptions<Piece>,
+  options: ChannelOptions<Piece>,
 ): Promise<ReadChannel<Piece>> {
+  const { covered = [], localTimeOf, onDay, store } = options;
+  const converter = options.converter ?? new SlackConverter(workspace, [channel], host);
+  const coverage = new CoverageBuilder(covered);
   const writer = new ArchiveWriter(store);
   const threads = new HeldThreads((messages) => writer.add(messages));
   const damaged: string[] = [];
@@ -65,12 +78,14 @@ export async function readChannel<Piece>(
   for (const day of channel.days) {
     let hasUndated = false;
     const onItem = async (item: JsonFields, length: number): Promise<void> => {
-      const content = contentOfSlackMessage(item, names);
+      const seconds = secondsOf(item);
+      if (seconds !== null && covers(covered, seconds)) return;
+      const content = await converter.contentOf(item);
       if (content === null) return;
-      const seconds = Number(stringOf(item['ts']));
-      const time = seconds > 0 && seconds < 1e10 ? localTimeOf(seconds * 1000) : '';
+      const time = seconds === null ? '' : localTimeOf(seconds * 1000);
+      if (seconds === null || !isLocalTime(time)) return void (hasUndated = true);
       const thread = Number(stringOf(item['thread_ts'])) || seconds;
-      if (!isLocalTime(time)) return void (hasUndated = true);
+      coverage.add(seconds);
       const text = detachedFrom(length, content.text);
       batch.push({ seconds, thread, message: { ...content, time, text } });
       batchLength += text.length;
@@ -84,7 +99,7 @@ export async function readChannel<Piece>(
     onDay?.();
   }
   while (threads.releaseOldest()) await host.pause();
-  return { ...writer.end(channel.title), damaged };
+  return { ...writer.end(channel, coverage.periods), damaged };
 }
 
 interface DatedMessage {
@@ -141,8 +156,14 @@ class HeldThreads {
 /** Encodes threads in pieces, and begins a further archive before a piece that would exceed the limits. */
 class ArchiveWriter<Piece> {
   readonly #store: ChannelOptions<Piece>['store'];
-  readonly #archives: { readonly pieces: Piece[]; bytes: number; messages: number }[] = [];
+  readonly #archives: {
+    readonly pieces: Piece[];
+    bytes: number;
+    messages: number;
+    dates: Dates | null;
+  }[] = [];
   #text = '';
+  #dates: Dates | null = null;
   #messages = 0;
 
   constructor(store: ChannelOptions<Piece>['store']) {
@@ -153,14 +174,20 @@ class ArchiveWriter<Piece> {
   add(thread: readonly string[]): void {
     this.#text += thread.join('');
     this.#messages += thread.length;
+    for (const lines of thread) this.#dates = datesWith(this.#dates, lines.slice(0, TIME_LENGTH));
     if (this.#text.length >= PIECE_LENGTH) this.#flush();
   }
 
-  end(name: string): Omit<ReadChannel<Piece>, 'damaged'> {
+  end(
+    { id: channelId, title: name }: SlackChannel,
+    periods: readonly Period[],
+  ): Omit<ReadChannel<Piece>, 'damaged'> {
     this.#flush();
-    const archives = this.#archives.map(({ messages, pieces }, at) => {
+    const archives = this.#archives.map(({ dates, messages: count, pieces }, at) => {
       const title = at === 0 ? name : `${name} (${at + 1})`;
-      const head = encodeUtf8(archiveHead({ source: 'Slack', title }, messages));
+      const head = encodeUtf8(
+        archiveHead({ title, source: 'Slack', count, dates, channelId, periods }),
+      );
       return { title, pieces: [this.#store(head), ...pieces] };
     });
     return { archives, messages: this.#archives.reduce((sum, one) => sum + one.messages, 0) };
@@ -175,12 +202,13 @@ class ArchiveWriter<Piece> {
       last.bytes + bytes.length > ARCHIVE_BYTES_MAX ||
       last.messages + this.#messages > ARCHIVE_MESSAGES_MAX
     ) {
-      last = { pieces: [], bytes: HEAD_BYTES, messages: 0 };
+      last = { pieces: [], bytes: HEAD_BYTES, messages: 0, dates: null };
       this.#archives.push(last);
     }
     last.pieces.push(this.#store(bytes));
     last.bytes += bytes.length;
     last.messages += this.#messages;
-    [this.#text, this.#messages] = ['', 0];
+    for (const time of this.#dates ?? []) last.dates = datesWith(last.dates, time);
+    [this.#text, this.#messages, this.#dates] = ['', 0, null];
   }
 }

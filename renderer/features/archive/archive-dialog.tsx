@@ -16,6 +16,7 @@ import { ProgressLine } from '../../ui/progress-line.tsx';
 import { useTextMessage } from '../message-text/quote.tsx';
 import { ArchiveReader, type OpeningHit } from './archive-reader.tsx';
 import { countAttachments, describeRefusal, describeSpan } from './describe.ts';
+import { attachedSource } from './file-sources.ts';
 import { useTask } from './use-task.ts';
 
 export function ArchiveDialog(props: {
@@ -49,11 +50,7 @@ function Contents(props: {
   const { readFilePart, saveFileOf } = useActions();
   const task = useTask(
     useCallback(
-      (host: ReaderDeps) => {
-        const read = async (at: number, length: number): Promise<Uint8Array> =>
-          (await readFilePart({ message: messageId, at, length })) ?? new Uint8Array(0);
-        return readArchiveFile({ size, read }, host);
-      },
+      (host: ReaderDeps) => readArchiveFile(attachedSource(readFilePart, messageId, size), host),
       [messageId, readFilePart, size],
     ),
   );

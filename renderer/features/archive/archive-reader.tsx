@@ -30,10 +30,10 @@ export function ArchiveReader(props: {
   /** The opening hit stays in view until the user changes the query. */
   const [isQueryTyped, setQueryTyped] = useState(false);
   const [destination, setDestination] = useState<ArchiveScrollTarget>({
-    index: hit?.position ?? 0,
+    index: hit?.position ?? messages.length - 1,
     isHit: hit !== undefined,
   });
-  const [month, setMonth] = useState(monthOf(messages[destination.index]));
+  const [month, setMonth] = useState(monthOf(messages[threadStartOf(messages, destination.index)]));
   const search = useMemo(() => parseSearch(query), [query]);
   const isSearching = !isEmptySearch(search);
   const found = useTask(

@@ -2,6 +2,7 @@
 import { Paperclip } from 'lucide-react';
 import { memo, type ReactNode, useState } from 'react';
 import type { ArchivedMessage } from '../../../shared/archive/archive.ts';
+import { splitAtCode } from '../../../shared/archive/code-runs.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { linkify } from '../../../shared/markup/parse-text.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
@@ -50,7 +51,7 @@ export const ArchivedLine = memo(function ArchivedLine(props: {
             </p>
           )}
           <p dir="auto">
-            <TextWithSpoilers text={shown} render={(run) => withLinks(run, search)} />
+            <TextWithSpoilers text={shown} render={(run) => withCode(run, search)} />
           </p>
           {shown !== text && (
             <Button look="link" onClick={() => setIsUnfolded(true)}>
@@ -63,6 +64,18 @@ export const ArchivedLine = memo(function ArchivedLine(props: {
     </li>
   );
 });
+
+function withCode(run: string, search: ParsedSearch | undefined): ReactNode {
+  return splitAtCode(run).map(({ kind, text }, key) =>
+    kind === 'plain' ? (
+      <span key={key}>{withLinks(text, search)}</span>
+    ) : (
+      <code key={key} dir="ltr" data-block={kind === 'code-block'}>
+        {highlighted(text, search)}
+      </code>
+    ),
+  );
+}
 
 /** Renders links but no other markup: `*` means something else in WhatsApp, and `#12` does not refer to a message of this group. */
 function withLinks(run: string, search: ParsedSearch | undefined): ReactNode {

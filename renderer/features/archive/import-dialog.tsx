@@ -14,6 +14,7 @@ import { FieldError } from '../../ui/field-error.tsx';
 import { FileInput } from '../../ui/file-input.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { describeRefusal } from './describe.ts';
+import { localSource } from './file-sources.ts';
 import { ImportPreview } from './import-preview.tsx';
 import { SlackImport } from './slack-import.tsx';
 import { useTask } from './use-task.ts';
@@ -78,10 +79,8 @@ function ChosenFile(props: {
   const task = useTask(
     useCallback(
       (host: ReaderDeps) => {
-        const read = async (from: number, length: number): Promise<Uint8Array> =>
-          new Uint8Array(await file.slice(from, from + length).arrayBuffer());
         const latestDay = new Date(Date.now() + CLOCK_SLACK_MS).toISOString().slice(0, 10);
-        return readExport({ name: file.name, size: file.size, read }, host, { latestDay, chat });
+        return readExport(localSource(file), host, { latestDay, chat });
       },
       [chat, file],
     ),

@@ -1,5 +1,7 @@
 /** Reads the chosen channels of Slack's export one at a time, and sends each to the topic of its name. */
 import { readChannel } from '../../../shared/archive/slack.ts';
+import type { ChannelComparison } from '../../../shared/archive/slack-comparison.ts';
+import { SlackConverter } from '../../../shared/archive/slack-converter.ts';
 import type { SlackChannel, SlackWorkspace } from '../../../shared/archive/slack-workspace.ts';
 import { archiveFileName } from '../../../shared/files/archive-name.ts';
 import { t } from '../../../shared/i18n/texts.ts';
@@ -7,6 +9,7 @@ import type { GroupRef } from '../../../shared/ipc/contract.ts';
 import { truncateToBytes } from '../../../shared/markup/truncate.ts';
 import { NAME_BYTES_MAX } from '../../../shared/model.ts';
 import type { ChatActions } from '../../store/chat-actions.ts';
+import { localTimeOf } from './local-time.ts';
 import { createReaderDeps } from './reader-deps.ts';
 
 export interface ImportReport {
@@ -37,10 +40,12 @@ export async function sendChannels(
   { getOrCreateTopic, sendFileAsMessage }: ChatActions,
   {
     channels,
+    comparisons,
     group,
     workspace,
   }: {
     readonly channels: readonly SlackChannel[];
+    readonly comparisons: ReadonlyMap<SlackChannel, ChannelComparison>;
     readonly group: GroupRef;
     readonly workspace: SlackWorkspace;
   },
@@ -48,6 +53,11 @@ export async function sendChannels(
   onProgress: (progress: ImportProgress) => void,
 ): Promise<ImportReport> {
   const host = createReaderDeps(signal);
+  // A public channel that the group has in full is not ticked, and is no secret.
+  const whole = [...comparisons].flatMap(([channel, { missing }]) =>
+    channel.kind === 'public' && missing === null ? channel : [],
+  );
+  const converter = new SlackConverter(workspace, [...new Set([...channels, ...whole])], host);
   const report = { channels: 0, messages: 0, empty: [] as string[], damaged: [] as string[] };
   const days = channels.reduce((sum, channel) => sum + channel.days.length, 0);
   let [daysRead, percent] = [0, 0];
@@ -64,9 +74,11 @@ export async function sendChannels(
     };
     onProgress({ at, percent });
     const store = (bytes: Uint8Array): Blob => new Blob([bytes as Uint8Array<ArrayBuffer>]);
-    const read = await readChannel(workspace, channel, host, { localTimeOf, onDay, store }).catch(
-      () => null,
-    );
+    // A channel with nothing new is only ticked in order to send all of it again.
+    const comparison = comparisons.get(channel);
+    const covered = comparison?.missing ? comparison.covered : [];
+    const options = { converter, covered, localTimeOf, onDay, store };
+    const read = await readChannel(workspace, channel, host, options).catch(() => null);
     if (read === null || signal.aborted) return stopped(t.archive.unreadable);
     report.damaged = report.damaged.concat(read.damaged.map((day) => `${channel.name}/${day}`));
     if (read.messages === 0) {
@@ -89,9 +101,4 @@ export async function sendChannels(
     report.messages += read.messages;
   }
   return { ...report, failure: null };
-}
-
-function localTimeOf(time: number): string {
-  const local = new Date(time - new Date(time).getTimezoneOffset() * 60_000);
-  return local.toISOString().slice(0, 16).replace('T', ' ');
 }

@@ -3,22 +3,25 @@ import { type ReactNode, useCallback, useEffect, useMemo, useRef, useState } fro
 import { useShallow } from 'zustand/react/shallow';
 import { isLocalTime } from '../../../shared/archive/calendar.ts';
 import {
+  type ChannelComparison,
+  compareChannels,
+} from '../../../shared/archive/slack-comparison.ts';
+import {
   CHANNEL_KINDS,
   type SlackChannel,
   type SlackWorkspace,
 } from '../../../shared/archive/slack-workspace.ts';
 import type { ReaderDeps } from '../../../shared/archive/streams.ts';
-import { ARCHIVE_ENDING, archiveFileName } from '../../../shared/files/archive-name.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { findTopicByName } from '../../../shared/record/directories/topic-directory.ts';
-import type { ChatActions } from '../../store/chat-actions.ts';
-import type { ChatState } from '../../store/chat-state.ts';
 import { useActions, useChat } from '../../store/store-context.tsx';
 import { isClosedToUser, topicsIn } from '../../store/topics.ts';
 import { Button } from '../../ui/button.tsx';
 import { FieldError } from '../../ui/field-error.tsx';
 import { ProgressLine } from '../../ui/progress-line.tsx';
 import { describeDays } from './describe.ts';
+import { filesBeingSent, listGroupArchives } from './group-archives.ts';
+import { localTimeOf, timeOf } from './local-time.ts';
 import {
   type ImportProgress,
   type ImportReport,
@@ -27,8 +30,6 @@ import {
 } from './send-channels.ts';
 import { useTask } from './use-task.ts';
 
-const SEARCH_PAGE = 200;
-const INDEX_WAIT_MS = 500;
 const NAMES_LISTED = 10;
 
 interface Props {
@@ -46,12 +47,17 @@ export function SlackImport({ chooser, onClose, workspace }: Props) {
   const [report, setReport] = useState<ImportReport | null>(null);
   const running = useRef<AbortController>(null);
   useEffect(() => () => running.current?.abort(), []);
-  const [unfinished] = useState(useChat(useShallow(unfinishedFileNames)));
-  const fileNames = useTask(
+  const [unfinished] = useState({
+    files: useChat(useShallow(filesBeingSent)),
+    rows: useChat(({ conversation }) => conversation.foldedPending.rows),
+  });
+  const compared = useTask(
     useCallback(
-      async (host: ReaderDeps) =>
-        new Set([...unfinished, ...(await finalArchiveNames(actions, host))]),
-      [actions, unfinished],
+      async (host: ReaderDeps) => {
+        const archives = await listGroupArchives(actions, unfinished, host);
+        return compareChannels(workspace.channels, archives, host, timeOf);
+      },
+      [actions, unfinished, workspace],
     ),
   );
   // The button that has led to each step is gone, so the step takes the focus.
@@ -60,9 +66,10 @@ export function SlackImport({ chooser, onClose, workspace }: Props) {
   useEffect(() => start.current?.focus(), [isSending, report]);
 
   function share(channels: readonly SlackChannel[]): void {
-    if (group === null || running.current !== null) return;
+    if (group === null || running.current !== null || compared.kind !== 'done') return;
     running.current = new AbortController();
-    void sendChannels(actions, { channels, group, workspace }, running.current.signal, (step) =>
+    const choice = { channels, comparisons: compared.value, group, workspace };
+    void sendChannels(actions, choice, running.current.signal, (step) =>
       setProgress({ ...step, channels }),
     ).then(setReport);
   }
@@ -88,12 +95,12 @@ export function SlackImport({ chooser, onClose, workspace }: Props) {
           <p>{t.importing.slack.closing}</p>
         </>
       )}
-      {fileNames.kind === 'running' && <ProgressLine words={t.archive.searching} />}
-      {fileNames.kind === 'failed' && <FieldError message={t.archive.unreadable} />}
-      {fileNames.kind === 'done' && progress === null && (
+      {compared.kind === 'running' && <ProgressLine words={t.archive.searching} />}
+      {compared.kind === 'failed' && <FieldError message={t.archive.unreadable} />}
+      {compared.kind === 'done' && progress === null && (
         <ChannelChoice
           channels={workspace.channels}
-          fileNames={fileNames.value}
+          comparisons={compared.value}
           chooser={chooser}
           onShare={share}
         />
@@ -102,52 +109,13 @@ export function SlackImport({ chooser, onClose, workspace }: Props) {
   );
 }
 
-/** The file names of the archives among the group's final messages. */
-async function finalArchiveNames(
-  { search }: ChatActions,
-  { pause }: ReaderDeps,
-): Promise<ReadonlySet<string>> {
-  const names = new Set<string>();
-  for (let before: number | null = null; ; await pause()) {
-    const found: Awaited<ReturnType<typeof search>> = await search({
-      query: `has:file "${ARCHIVE_ENDING}"`,
-      before,
-      limit: SEARCH_PAGE,
-    });
-    if (!found.isComplete) {
-      await new Promise((resolve) => void setTimeout(resolve, INDEX_WAIT_MS));
-      continue;
-    }
-    for (const { row } of found.hits) if (row.kind === 'text' && row.file) names.add(row.file.name);
-    if (found.hits.length < SEARCH_PAGE) return names;
-    before = found.hits.at(-1)?.row.rowIndex ?? null;
-  }
-}
-
-/** The names of the files that are being sent to the selected group, or wait for their numbers. */
-function unfinishedFileNames({
-  app,
-  conversation,
-  draftAttachments,
-}: ChatState): readonly string[] {
-  return [
-    ...draftAttachments.flatMap(({ file, group, sending }) =>
-      group === app.selected && sending !== null ? file.name : [],
-    ),
-    ...conversation.foldedPending.rows.flatMap(
-      (row) => (row.kind === 'text' && row.file?.name) || [],
-    ),
-  ];
-}
-
 function ChannelChoice(props: {
   readonly channels: readonly SlackChannel[];
-  /** The names of the files that the group has already. */
-  readonly fileNames: ReadonlySet<string>;
+  readonly comparisons: ReadonlyMap<SlackChannel, ChannelComparison>;
   readonly chooser: ReactNode;
   readonly onShare: (channels: readonly SlackChannel[]) => void;
 }) {
-  const { channels, fileNames } = props;
+  const { channels, comparisons } = props;
   const texts = t.importing.slack;
   const closedTopics = useChat(
     useShallow((state) => topicsIn(state).filter((topic) => isClosedToUser(state.status, topic))),
@@ -157,9 +125,13 @@ function ChannelChoice(props: {
       new Set(channels.filter((channel) => findTopicByName(closedTopics, topicNameOf(channel)))),
     [channels, closedTopics],
   );
-  const isHere = ({ title }: SlackChannel): boolean => fileNames.has(archiveFileName(title));
   const [missingPublic] = useState(() =>
-    channels.filter((channel) => channel.kind === 'public' && !isHere(channel)),
+    channels.filter((channel) => {
+      const comparison = comparisons.get(channel);
+      const isNew =
+        comparison === undefined || (comparison.missing !== null && !comparison.isUncertain);
+      return channel.kind === 'public' && isNew;
+    }),
   );
   const [ticked, setTicked] = useState<ReadonlySet<SlackChannel>>(new Set(missingPublic));
   const chosen = channels.filter((channel) => ticked.has(channel) && !closed.has(channel));
@@ -200,9 +172,9 @@ function ChannelChoice(props: {
                 <span>
                   <bdi>{channel.title}</bdi>{' '}
                   <span className="field-hint">
-                    {(closed.has(channel) && texts.isClosed) ||
-                      (isHere(channel) && texts.isHere) ||
-                      spanOf(channel)}
+                    {closed.has(channel)
+                      ? texts.isClosed
+                      : hintOf(channel, comparisons.get(channel))}
                   </span>
                 </span>
               </label>
@@ -224,6 +196,15 @@ function ChannelChoice(props: {
       </div>
     </>
   );
+}
+
+function hintOf(channel: SlackChannel, comparison: ChannelComparison | undefined): string {
+  const texts = t.importing.slack;
+  if (comparison === undefined) return spanOf(channel);
+  if (comparison.missing === null) return texts.isHere;
+  if (comparison.isUncertain) return texts.isUncertain;
+  const [first, last] = comparison.missing;
+  return texts.isPartlyNew(describeDays(localTimeOf(first * 1000), localTimeOf(last * 1000)));
 }
 
 function spanOf({ days }: SlackChannel): string {

@@ -1,6 +1,8 @@
 /** Generates exports as Slack writes them, and reads them as the window does. */
 import { readArchiveFile } from '../archive-file.ts';
 import { readChannel } from '../slack.ts';
+import { SlackConverter } from '../slack-converter.ts';
+import type { SlackWorkspace } from '../slack-workspace.ts';
 import { fileOf, importOf, nodeHost, type Packed, zipOf } from './exports.ts';
 
 /** By path. Text and bytes are a file's content, and any other value becomes JSON. */
@@ -70,15 +72,26 @@ export function slackZip(files: SlackFiles): Uint8Array {
   return zipOf(slackEntries(files));
 }
 
-/** Reads each channel, and then its archives as a member would. Times are in UTC. Throws if anything is refused. */
-export async function archivesOf(zip: Uint8Array) {
+export async function workspaceOf(zip: Uint8Array): Promise<SlackWorkspace> {
   const found = await importOf(zip, 'export.zip');
   if (!found.ok || found.value.kind !== 'workspace') throw new Error(JSON.stringify(found));
-  const { workspace } = found.value;
+  return found.value.workspace;
+}
+
+export function utcTimeOf(time: number): string {
+  return new Date(time).toISOString().slice(0, 16).replace('T', ' ');
+}
+
+/** Reads the channels with these titles, or all, and then their archives as a member would. Times are in UTC. Throws if anything is refused. */
+export async function archivesOf(zip: Uint8Array, titles?: readonly string[]) {
+  const workspace = await workspaceOf(zip);
+  const ticked = workspace.channels.filter(({ title }) => titles?.includes(title) ?? true);
+  const converter = new SlackConverter(workspace, ticked, nodeHost);
   const channels = [];
-  for (const channel of workspace.channels) {
+  for (const channel of ticked) {
     const read = await readChannel(workspace, channel, nodeHost, {
-      localTimeOf: (time) => new Date(time).toISOString().slice(0, 16).replace('T', ' '),
+      converter,
+      localTimeOf: utcTimeOf,
       store: (bytes) => bytes,
     });
     const archives = [];

@@ -172,6 +172,9 @@ export const archive = {
       all: 'Alle anhaken',
       none: 'Keinen anhaken',
       isHere: 'Schon in dieser Gruppe',
+      isPartlyNew: (days: string) => `Nur das Neue: ${days}`,
+      isUncertain:
+        'Schon einmal importiert. Lade erst den alten Chat herunter, sonst kommen seine Nachrichten doppelt.',
       isClosed: 'Sein Thema ist geschlossen',
       notPublic: (names: string) =>
         `In Slack nicht öffentlich: ${names}. Auch das liest dann die ganze Gruppe.`,

@@ -173,6 +173,8 @@ export const archive = {
       all: 'Tick all',
       none: 'Untick all',
       isHere: 'Already in this group',
+      isPartlyNew: (days: string) => `Only what is new: ${days}`,
+      isUncertain: 'Imported before. Download that old chat first, or its messages come twice.',
       isClosed: 'Its topic is closed',
       notPublic: (names: string) =>
         `Not public in Slack: ${names}. The whole group will read that, too.`,

@@ -1,0 +1,165 @@
+/** Resolves the ids of Slack's people, programs and user groups to names, from every place where an export has one. Pure. */
+import { fieldsOf, type JsonFields, objectsIn, stringOf } from '../markup/slack-blocks.ts';
+import { decodeEntities } from '../markup/slack-mrkdwn.ts';
+import { truncateToLength } from '../markup/truncate.ts';
+import { archivedName, detachedFrom, NAME_LENGTH_MAX } from './archive.ts';
+
+export interface SlackAccount {
+  readonly name: string;
+  /** The display name and the handle, which tell namesakes apart. */
+  readonly otherNames: readonly string[];
+  readonly isProgram: boolean;
+}
+
+/** The places outside the lists of users that give a name, the most reliable first. */
+const SOURCES = ['profile', 'label', 'username', 'log'] as const;
+type Source = (typeof SOURCES)[number];
+
+/** Limits on what is kept of accounts that no list has. */
+const UNLISTED_MAX = 50_000;
+const ID_LENGTH_MAX = 32;
+
+/** A mention with a label, or the link in the notice that an integration was added. */
+const LABELLED = /<(?:@|!subteam\^|https?:\/\/[\w.-]+\/services\/(?=B))(\w+)\|@?([^<>]+)>/g;
+
+/** Reads an item of a list of users, or a message's `user_profile`. Null if it has no name. */
+export function accountOf(user: JsonFields): SlackAccount | null {
+  const profile = { ...user, ...fieldsOf(user['profile']) };
+  const [name, ...otherNames] = new Set(
+    [
+      profile['real_name'],
+      user['real_name'],
+      `${stringOf(profile['first_name'])} ${stringOf(profile['last_name'])}`,
+      profile['display_name'],
+      user['name'],
+    ]
+      .map((value) => archivedName(stringOf(value)))
+      .filter((one) => one !== ''),
+  );
+  if (name === undefined) return null;
+  return { name, otherNames: otherNames.slice(-2), isProgram: user['is_bot'] === true };
+}
+
+/** The ids under which messages refer to a listed user. An organisation has its own id for a person, and a bot has two. */
+export function idsOf(user: JsonFields): readonly string[] {
+  return [user['id'], fieldsOf(user['enterprise_user'])['id'], fieldsOf(user['profile'])['bot_id']]
+    .map(stringOf)
+    .filter((id) => id !== '');
+}
+
+/** Gives each account a name that no other person has. A name that it has given never changes. */
+export class NameResolver {
+  readonly #names = new Map<string, string>();
+  /** The names of people, in lower case. */
+  readonly #taken = new Set<string>();
+
+  /** Several ids may share one account. */
+  constructor(accounts: ReadonlyMap<string, SlackAccount>) {
+    this.add(accounts);
+  }
+
+  nameOf(id: string): string | undefined {
+    return this.#names.get(id);
+  }
+
+  /** Programs may share a name, as they do in Slack, but none passes for a person. */
+  programName(name: string): string {
+    return this.#taken.has(name.toLowerCase()) ? qualified(name, 'app') : name;
+  }
+
+  add(accounts: ReadonlyMap<string, SlackAccount>): void {
+    const added = [...accounts].filter(([id]) => !this.#names.has(id));
+    const people = [...new Set(added.map(([, one]) => one))].filter((one) => !one.isProgram);
+    const uses = new Map<string, number>();
+    const count = (name: string): number => {
+      const use = (uses.get(name.toLowerCase()) ?? 0) + 1;
+      uses.set(name.toLowerCase(), use);
+      return use;
+    };
+    const alternativesOf = ({ name, otherNames }: SlackAccount): readonly string[] =>
+      otherNames
+        .filter((other) => other.toLowerCase() !== name.toLowerCase())
+        .map((other) => qualified(name, other));
+    const isFree = (name: string): boolean =>
+      (uses.get(name.toLowerCase()) ?? 0) <= 1 && !this.#taken.has(name.toLowerCase());
+    for (const { name } of people) count(name);
+    const namesakes = people.filter(({ name }) => !isFree(name));
+    for (const name of namesakes.flatMap(alternativesOf)) count(name);
+    const renamed = new Map<SlackAccount, string>();
+    const numbers = new Map<string, number>();
+    for (const person of namesakes) {
+      let name = alternativesOf(person).find(isFree);
+      while (name === undefined || !isFree(name)) {
+        const number = (numbers.get(person.name) ?? 0) + 1;
+        numbers.set(person.name, number);
+        name = qualified(person.name, String(number));
+      }
+      renamed.set(person, name);
+      this.#taken.add(name.toLowerCase());
+    }
+    for (const { name } of people) this.#taken.add(name.toLowerCase());
+    for (const [id, one] of added)
+      this.#names.set(
+        id,
+        one.isProgram ? this.programName(one.name) : (renamed.get(one) ?? one.name),
+      );
+  }
+}
+
+function qualified(name: string, qualifier: string): string {
+  const suffix = ` (${truncateToLength(qualifier, NAME_LENGTH_MAX / 2)})`;
+  return truncateToLength(name, NAME_LENGTH_MAX - suffix.length) + suffix;
+}
+
+/** Collects the accounts that no list of users has: guests from other workspaces, integrations and user groups. */
+export class UnlistedAccounts {
+  readonly accounts = new Map<string, SlackAccount>();
+  readonly #sources = new Map<string, Source>();
+  readonly #listed: ReadonlyMap<string, SlackAccount>;
+
+  constructor(listed: ReadonlyMap<string, SlackAccount>) {
+    this.#listed = listed;
+  }
+
+  handleMessage(message: JsonFields): void {
+    // A reply that was also sent to the channel has a copy of its thread's first message.
+    for (const one of [message, fieldsOf(message['root'])]) {
+      const { attachments, bot_id, bot_profile, text, user, user_profile, username } = one;
+      this.#offer(user, 'profile', fieldsOf(user_profile));
+      const program = { name: fieldsOf(bot_profile)['name'], is_bot: true };
+      this.#offer(bot_id, 'profile', program);
+      // An app may also post for a person, so this is the last resort.
+      this.#offer(user, 'log', program);
+      for (const [, id, label = ''] of `${stringOf(text)} ${stringOf(username)}`.matchAll(LABELLED))
+        this.#offer(id, 'label', { name: detachedFrom(Infinity, decodeEntities(label)) });
+      this.#offer(bot_id, 'username', { name: usernameOf(one) });
+      for (const { author_id, author_name, author_subname } of objectsIn(attachments))
+        this.#offer(author_id, 'label', { real_name: author_name, name: author_subname });
+    }
+  }
+
+  /** Takes an item of `integration_logs.json`. */
+  handleLogEntry(entry: JsonFields): void {
+    const { app_type, bot_id, service_id, service_type, user_id, user_name } = entry;
+    this.#offer(user_id, 'log', { name: user_name });
+    this.#offer(bot_id ?? service_id, 'log', { name: service_type ?? app_type });
+  }
+
+  #offer(value: unknown, source: Source, user: JsonFields): void {
+    const id = stringOf(value);
+    if (id === '' || id.length > ID_LENGTH_MAX || this.#listed.has(id)) return;
+    const known = this.#sources.get(id);
+    if (known === undefined && this.#sources.size >= UNLISTED_MAX) return;
+    if (known !== undefined && SOURCES.indexOf(known) <= SOURCES.indexOf(source)) return;
+    const account = accountOf({ is_bot: !/^[UW]/.test(id), ...user });
+    if (account === null) return;
+    const key = detachedFrom(Infinity, id);
+    this.#sources.set(key, source);
+    this.accounts.set(key, account);
+  }
+}
+
+/** The name under which a program has posted. An old upload has a mention of its author in that field. */
+export function usernameOf({ username }: JsonFields): string {
+  return stringOf(username).startsWith('<@') ? '' : stringOf(username);
+}
