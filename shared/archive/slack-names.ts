@@ -6,8 +6,9 @@ import { archivedName, detachedFrom, NAME_LENGTH_MAX } from './archive.ts';
 
 export interface SlackAccount {
   readonly name: string;
-  /** The display name and the handle, which tell namesakes apart. */
-  readonly otherNames: readonly string[];
+  /** These two tell namesakes apart. Each is empty if it only repeats `name`. */
+  readonly displayName: string;
+  readonly handle: string;
   readonly isProgram: boolean;
 }
 
@@ -25,19 +26,19 @@ const LABELLED = /<(?:@|!subteam\^|https?:\/\/[\w.-]+\/services\/(?=B))(\w+)\|@?
 /** Reads an item of a list of users, or a message's `user_profile`. Null if it has no name. */
 export function accountOf(user: JsonFields): SlackAccount | null {
   const profile = { ...user, ...fieldsOf(user['profile']) };
-  const [name, ...otherNames] = new Set(
-    [
-      profile['real_name'],
-      user['real_name'],
-      `${stringOf(profile['first_name'])} ${stringOf(profile['last_name'])}`,
-      profile['display_name'],
-      user['name'],
-    ]
-      .map((value) => archivedName(stringOf(value)))
-      .filter((one) => one !== ''),
-  );
+  const names = [
+    profile['real_name'],
+    user['real_name'],
+    `${stringOf(profile['first_name'])} ${stringOf(profile['last_name'])}`,
+    profile['display_name'],
+    user['name'],
+  ].map((value) => archivedName(stringOf(value)));
+  const name = names.find((one) => one !== '');
   if (name === undefined) return null;
-  return { name, otherNames: otherNames.slice(-2), isProgram: user['is_bot'] === true };
+  const [displayName = '', handle = ''] = names
+    .slice(-2)
+    .map((one) => (one.toLowerCase() === name.toLowerCase() ? '' : one));
+  return { name, displayName, handle, isProgram: user['is_bot'] === true };
 }
 
 /** The ids under which messages refer to a listed user. An organisation has its own id for a person, and a bot has two. */
@@ -49,9 +50,11 @@ export function idsOf(user: JsonFields): readonly string[] {
 
 /** Gives each account a name that no other person has. A name that it has given never changes. */
 export class NameResolver {
-  readonly #names = new Map<string, string>();
-  /** The names of people, in lower case. */
-  readonly #taken = new Set<string>();
+  readonly #accounts: ReadonlyMap<string, SlackAccount>[] = [];
+  /** The accounts that do not show under their plain name. */
+  readonly #renamed = new Map<SlackAccount, string>();
+  /** How many people have or could get a name, by its lower case. */
+  readonly #claims = new Map<string, number>();
 
   /** Several ids may share one account. */
   constructor(accounts: ReadonlyMap<string, SlackAccount>) {
@@ -59,50 +62,49 @@ export class NameResolver {
   }
 
   nameOf(id: string): string | undefined {
-    return this.#names.get(id);
+    const account = this.#accounts.find((accounts) => accounts.has(id))?.get(id);
+    return account && (this.#renamed.get(account) ?? account.name);
   }
 
   /** Programs may share a name, as they do in Slack, but none passes for a person. */
   programName(name: string): string {
-    return this.#taken.has(name.toLowerCase()) ? qualified(name, 'app') : name;
+    return this.#claimsTo(name) > 0 ? qualified(name, 'app') : name;
   }
 
   add(accounts: ReadonlyMap<string, SlackAccount>): void {
-    const added = [...accounts].filter(([id]) => !this.#names.has(id));
-    const people = [...new Set(added.map(([, one]) => one))].filter((one) => !one.isProgram);
-    const uses = new Map<string, number>();
-    const count = (name: string): number => {
-      const use = (uses.get(name.toLowerCase()) ?? 0) + 1;
-      uses.set(name.toLowerCase(), use);
-      return use;
-    };
-    const alternativesOf = ({ name, otherNames }: SlackAccount): readonly string[] =>
-      otherNames
-        .filter((other) => other.toLowerCase() !== name.toLowerCase())
-        .map((other) => qualified(name, other));
-    const isFree = (name: string): boolean =>
-      (uses.get(name.toLowerCase()) ?? 0) <= 1 && !this.#taken.has(name.toLowerCase());
-    for (const { name } of people) count(name);
-    const namesakes = people.filter(({ name }) => !isFree(name));
-    for (const name of namesakes.flatMap(alternativesOf)) count(name);
-    const renamed = new Map<SlackAccount, string>();
-    const numbers = new Map<string, number>();
-    for (const person of namesakes) {
-      let name = alternativesOf(person).find(isFree);
-      while (name === undefined || !isFree(name)) {
-        const number = (numbers.get(person.name) ?? 0) + 1;
-        numbers.set(person.name, number);
-        name = qualified(person.name, String(number));
+    this.#accounts.push(accounts);
+    const people = [...new Set(accounts.values())].filter(({ isProgram }) => !isProgram);
+    for (const { name } of people) this.#claim(name);
+    const namesakes = people.filter(({ name }) => this.#claimsTo(name) > 1);
+    // A namesake gets the first qualifier that no other one wants.
+    let unnamed = namesakes;
+    for (const field of ['displayName', 'handle'] as const) {
+      const candidates = unnamed.filter((one) => one[field] !== '');
+      for (const one of candidates) this.#claim(qualified(one.name, one[field]));
+      for (const one of candidates) {
+        const name = qualified(one.name, one[field]);
+        if (this.#claimsTo(name) === 1) this.#renamed.set(one, name);
       }
-      renamed.set(person, name);
-      this.#taken.add(name.toLowerCase());
+      unnamed = unnamed.filter((one) => !this.#renamed.has(one));
     }
-    for (const { name } of people) this.#taken.add(name.toLowerCase());
-    for (const [id, one] of added)
-      this.#names.set(
-        id,
-        one.isProgram ? this.programName(one.name) : (renamed.get(one) ?? one.name),
-      );
+    const numbers = new Map<string, number>();
+    for (const one of unnamed) {
+      let number = numbers.get(one.name) ?? 1;
+      while (this.#claimsTo(qualified(one.name, String(number))) > 0) number += 1;
+      numbers.set(one.name, number);
+      this.#renamed.set(one, this.#claim(qualified(one.name, String(number))));
+    }
+    for (const one of accounts.values())
+      if (one.isProgram) this.#renamed.set(one, this.programName(one.name));
+  }
+
+  #claimsTo(name: string): number {
+    return this.#claims.get(name.toLowerCase()) ?? 0;
+  }
+
+  #claim(name: string): string {
+    this.#claims.set(name.toLowerCase(), this.#claimsTo(name) + 1);
+    return name;
   }
 }
 

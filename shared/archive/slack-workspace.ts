@@ -45,14 +45,14 @@ const CHANNEL_LISTS = [
 ] as const;
 const USER_LISTS = ['org_users.json', 'users.json'];
 const LISTS: ReadonlySet<string> = new Set([...USER_LISTS, ...CHANNEL_LISTS.map(([name]) => name)]);
-const SLACKBOT: SlackAccount = { name: 'Slackbot', otherNames: [], isProgram: true };
+const SLACKBOT: SlackAccount = { name: 'Slackbot', displayName: '', handle: '', isProgram: true };
 /** An id is written into the head of an archive. */
 const CHANNEL_ID = /^\w{1,32}$/;
 const DAY_FILE = /^\d{4}-\d\d-\d\d\.json$/;
 /** Leaves room for a number in a file's name, which has 64 characters of the title. */
 const TITLE_LENGTH = 54;
 
-/** Limit on what is kept of all lists: the UTF-16 units of ids and names, and `LISTED_ITEM_COST` for each item. Enough for 300,000 people. */
+/** Limit on what is kept of all lists: the UTF-16 units of ids and names, and `LISTED_ITEM_COST` for each item. Enough for 200,000 people. */
 const LISTED_COST_MAX = 24_000_000;
 const LISTED_ITEM_COST = 50;
 
@@ -104,7 +104,9 @@ export async function findWorkspace(
       const account = known ?? accountOf(user);
       if (account === null) return ids;
       for (const id of ids) accounts.set(id, account);
-      return known === undefined ? [...ids, account.name, ...account.otherNames] : ids;
+      return known === undefined
+        ? [...ids, account.name, account.displayName, account.handle]
+        : ids;
     });
   const names = lazy(() => new NameResolver(accounts));
   /** By the path of the channel's folder. */

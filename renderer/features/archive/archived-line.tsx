@@ -2,7 +2,6 @@
 import { Paperclip } from 'lucide-react';
 import { memo, type ReactNode, useState } from 'react';
 import type { ArchivedMessage } from '../../../shared/archive/archive.ts';
-import { splitAtCode } from '../../../shared/archive/code-runs.ts';
 import { t } from '../../../shared/i18n/texts.ts';
 import { linkify } from '../../../shared/markup/parse-text.ts';
 import { sanitizeLine } from '../../../shared/util/sanitize-line.ts';
@@ -10,6 +9,7 @@ import { matchSearchTerms, type ParsedSearch } from '../../../shared/view/search
 import { BrowserLink, foldText } from '../message-text/message-text.tsx';
 import { TextWithSpoilers } from '../message-text/spoiler.tsx';
 import { Button } from '../../ui/button.tsx';
+import { splitAtCode } from './code-runs.ts';
 import { formatLocal } from './describe.ts';
 import './archive.css';
 
