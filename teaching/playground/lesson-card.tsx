@@ -3,9 +3,11 @@ import './lesson-card.css';
 import { ArrowLeft, ArrowRight, RotateCcw } from 'lucide-react';
 import { Button } from '../../renderer/ui/button.tsx';
 import { IconButton } from '../../renderer/ui/icon-button.tsx';
-import { frameToDrop, lessonRun } from './run/session.ts';
+import { snapshotAt } from '../../shared/trace/timeline.ts';
+import { type PlaygroundState, frameToDrop, lessonRun } from './run/session.ts';
 import { texts } from '../i18n/index.ts';
 import { type Lesson, type LessonAction, nextTryIndex, tour } from './tour.ts';
+import { canPeerSend } from '../views/diagram/lane-head.tsx';
 import { rovingFocus } from '../views/roving-focus.ts';
 import { session, usePlaygroundState } from './page-session.ts';
 
@@ -53,16 +55,25 @@ export function TryButton(props: {
 }) {
   const { attempt, isNext, words } = props;
   const state = usePlaygroundState();
-  const isPossible = attempt.kind !== 'lose' || frameToDrop(attempt, state) !== undefined;
   return (
     <Button
       look={isNext ? 'primary' : 'plain'}
-      disabled={!isPossible}
+      disabled={!isPossible(attempt, state)}
       onClick={() => session.attempt(attempt)}
     >
       {words}
     </Button>
   );
+}
+
+/** A frame can be lost once it is sent, and only a running peer can write. */
+function isPossible(attempt: LessonAction, state: PlaygroundState): boolean {
+  if (attempt.kind === 'play') return true;
+  if (attempt.kind === 'lose') return frameToDrop(attempt, state) !== undefined;
+  return attempt.acts.every((act) => {
+    const writer = act.kind === 'say' ? state.timeline.lane(act.host + 1) : undefined;
+    return writer === undefined || canPeerSend(snapshotAt(writer, state.at));
+  });
 }
 
 /** Progress through the tour, with previous and next buttons. */

@@ -19,3 +19,12 @@ test('a run from a link keeps later actions when the language or the layout chan
   rerender(<ShareButtons key="phone" />);
   expect(session.store.getState().run.acts).toHaveLength(1);
 });
+
+test('a link opens its run also if the address bar has it already', () => {
+  const run = freeRun(3);
+  render(<ShareButtons />);
+  history.replaceState(null, '', `#${runToHash({ run, at: run.since })}`);
+  act(() => session.show(freeRun(5)));
+  act(() => void window.dispatchEvent(new Event('popstate')));
+  expect(session.store.getState().run).toEqual(run);
+});

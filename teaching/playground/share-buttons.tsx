@@ -87,12 +87,13 @@ function show(shared: SharedRun | null, source: 'link' | 'file'): void {
 /** The buttons are mounted anew when the layout changes, which must not discard the user's later actions. */
 let hasReadUrl = false;
 
-/** Loads the run in the URL fragment, on the first mount and whenever the fragment changes. */
+/** Loads the run in the URL fragment, on the first mount and whenever a link is opened in this tab. */
 function useRunInUrl(): void {
   useEffect(() => {
     if (!hasReadUrl) readUrl();
   }, []);
-  useListener(window, 'hashchange', readUrl);
+  // A link that is in the address bar already fires no `hashchange`.
+  useListener(window, 'popstate', readUrl);
 }
 
 function readUrl(): void {

@@ -59,6 +59,8 @@ export interface PlaygroundState {
 interface UndoEntry {
   readonly run: PlaygroundRun;
   readonly at: number;
+  /** A recording can't be simulated again, so the entry keeps it. */
+  readonly recording?: TraceTimeline;
 }
 
 /** The group with which free play begins. */
@@ -104,7 +106,7 @@ export class PlaygroundSession {
     }));
   }
 
-  /** Replaces the current run, and simulates all of it. `undo` brings back one in which the user has acted. */
+  /** Replaces the current run, and simulates all of it. `undo` brings back a recording, or a run in which the user has acted. */
   show(run: PlaygroundRun, at = run.since, end = at): void {
     this.#keepForUndo();
     this.#load(run, at, end);
@@ -119,9 +121,10 @@ export class PlaygroundSession {
   }
 
   #keepForUndo(): void {
-    const { end, run, undoStack } = this.store.getState();
-    if (!hasUserActs(run)) return;
-    this.store.setState({ undoStack: [...undoStack, { run, at: end }].slice(-UNDO_MAX) });
+    const { at, end, isRecorded, run, timeline, undoStack } = this.store.getState();
+    if (!isRecorded && !hasUserActs(run)) return;
+    const past = isRecorded ? { run, at, recording: timeline } : { run, at: end };
+    this.store.setState({ undoStack: [...undoStack, past].slice(-UNDO_MAX) });
   }
 
   /** Leaves the tour. The run stays if the user has acted in it. */
@@ -138,6 +141,10 @@ export class PlaygroundSession {
   /** Replaces the current run with a recording. If something goes wrong in it, it opens at that moment. */
   showRecording(timeline: TraceTimeline): void {
     this.#keepForUndo();
+    this.#loadRecording(timeline);
+  }
+
+  #loadRecording(timeline: TraceTimeline): void {
     this.#simulation = null;
     // The judge's sentences count from the start of the run.
     const since = timeline.isProgram ? 0 : (timeline.moments[0] ?? 0);
@@ -208,7 +215,11 @@ export class PlaygroundSession {
     const { undoStack } = this.store.getState();
     const past = undoStack.at(-1);
     if (past === undefined) return;
-    this.#load(past.run, past.at);
+    if (past.recording === undefined) this.#load(past.run, past.at);
+    else {
+      this.#loadRecording(past.recording);
+      this.go(past.at);
+    }
     this.store.setState({ undoStack: undoStack.slice(0, -1) });
   };
 
