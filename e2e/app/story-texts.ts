@@ -5,7 +5,7 @@ import { ANY, ANY_NUMBER, like } from './text-patterns.ts';
 
 const nameOf = (id: number): string => teachingEnglish.names[id - 1] ?? ANY;
 const idOf = (name: string): number => teachingEnglish.names.indexOf(name) + 1;
-const told = (event: NarrativeContent): string => teachingEnglish.tell({ ...event, at: 0 }, nameOf);
+const told = (event: NarrativeContent): string => teachingEnglish.tell(event, nameOf);
 
 /** The label of an election frame. */
 export const MAY_I_LEAD = teachingEnglish.frameLabel({ kind: 'election' }, nameOf);

@@ -61,7 +61,10 @@ test("a trace collected from real nodes matches the simulator's", () => {
   const simulated = new TraceTimeline();
   for (const fact of facts) simulated.apply(fact);
   const picture = pictureOf([1, 2, 3], asToldBy([1, 2, 3], facts));
-  expect(picture.narrative).toEqual(simulated.narrative);
+  // A real node numbers its frames itself, and doesn't know when they are due.
+  const told = ({ narrative }: TraceTimeline) =>
+    narrative.map((item) => ({ ...item, events: item.events.map(({ at, kind }) => [at, kind]) }));
+  expect(told(picture)).toEqual(told(simulated));
   expect(picture.lanes).toEqual(simulated.lanes);
   const ends = (of: TraceTimeline) =>
     of.frames.map(({ end }) => (end?.fate === 'arrived' ? end.at : null));

@@ -77,17 +77,21 @@ function resultOf(
   }
 }
 
-function candidatesIn({ narrative }: TraceTimeline, from: number, { at, winner }: Win) {
+function candidatesIn(timeline: TraceTimeline, from: number, { at, winner }: Win) {
   const stood = new Set<PeerId>();
   const heldBack = new Set<PeerId>();
   const isWithin = (part: { readonly at: number }): boolean => part.at >= from && part.at <= at;
-  for (const item of narrative) {
+  for (const item of timeline.narrative) {
     if (item.at > at) break;
     if (item.kind === 'stood') {
       for (const { asked, peer } of item.bids.filter(isWithin))
         if (peer === winner || asked.includes(winner)) stood.add(peer);
     } else if (item.kind === 'outranked') {
-      for (const { peer } of item.others.filter(isWithin)) if (stood.has(peer)) heldBack.add(peer);
+      for (const event of item.events) {
+        if (event.kind !== 'sent' || !stood.has(event.to)) continue;
+        const end = timeline.frame(event.frame)?.end;
+        if (end?.fate === 'arrived' && isWithin(end)) heldBack.add(event.to);
+      }
     }
   }
   return { stood: [...stood], heldBack: [...heldBack] };

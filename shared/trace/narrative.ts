@@ -1,6 +1,9 @@
 /**
  * Condenses trace events into a narrative: one item for each occurrence worth a sentence. Items are data; the views
  * supply the wording.
+ *
+ * An item is true at its time. It carries the events that it tells of, and its time is their span. Only the last item
+ * takes further events, so spans never overlap, and the items stand in the order of their events.
  */
 import type { PeerId, Seq } from '../model.ts';
 import type { DiagramData } from './diagram.ts';
@@ -64,6 +67,8 @@ export type NarrativeContent =
       readonly peer: PeerId;
       readonly place: number;
       readonly text: string;
+      /** The message's number in this leader's log, which is not final; null if it has none. */
+      readonly seq: Seq | null;
     }
   | {
       readonly kind: 'ended';
@@ -75,7 +80,12 @@ export type NarrativeContent =
   | { readonly kind: 'joined' | 'began' | 'froze' | 'thawed'; readonly peer: PeerId }
   /** A new voter set is final. */
   | { readonly kind: 'voters-changed'; readonly peer: PeerId; readonly voters: readonly PeerId[] }
-  | { readonly kind: 'split'; readonly sides: readonly (readonly PeerId[])[] }
+  | {
+      readonly kind: 'split';
+      readonly sides: readonly (readonly PeerId[])[];
+      /** The sides until now; fewer than two if the network was whole. */
+      readonly before: readonly (readonly PeerId[])[];
+    }
   /** A fault is injected into one direction of a connection or into both, or removed. */
   | {
       readonly kind: 'treated';
@@ -95,11 +105,13 @@ export type NarrativeContent =
   | {
       readonly kind: 'outranked';
       readonly by: PeerId;
-      readonly others: readonly { readonly at: number; readonly peer: PeerId }[];
+      /** The receiver of each event's frame. */
+      readonly others: readonly PeerId[];
     }
   | {
       readonly kind: 'refused';
       readonly peer: PeerId;
+      /** The sender of each event's frame. */
       readonly by: readonly PeerId[];
       readonly leader: PeerId;
     }
@@ -158,7 +170,15 @@ export type NarrativeContent =
       readonly content: FrameContent;
     };
 
-export type NarrativeItem = NarrativeContent & { readonly at: number };
+export type NarrativeItem = NarrativeContent & {
+  /** The time of its first event. */
+  readonly at: number;
+  /** The events that it tells of, oldest first. A frame is told when it is sent, unless the item says that it arrives. */
+  readonly events: readonly TraceEvent[];
+};
+
+type StatusEvent = Extract<TraceEvent, { kind: 'stands' }>;
+type SentEvent = Extract<TraceEvent, { kind: 'sent' }>;
 
 /** The replies that a candidate has received so far. */
 interface Campaign {
@@ -166,7 +186,7 @@ interface Campaign {
   readonly promises: Set<PeerId>;
 }
 
-/** Losses of contact within this window are attributed to one cause, in milliseconds. */
+/** Similar events within this window are attributed to one cause, in milliseconds. */
 const SAME_CAUSE_MS = 1_500;
 
 /** Builds the narrative incrementally from trace events. */
@@ -175,7 +195,9 @@ export class Narrator {
   /** Incremented whenever an item is added or changed. */
   changes = 0;
   readonly turns = new TurnTracker((turn) => {
-    this.#add({ at: turn.at, kind: 'handled', peer: turn.peer, turn });
+    const { at, events, peer } = turn;
+    this.narrative.push({ at, events, kind: 'handled', peer, turn });
+    this.changes += 1;
   });
   readonly #diagram: DiagramData;
   /** The items before this index have been retold as a program's. */
@@ -192,6 +214,7 @@ export class Narrator {
    */
   readonly #numbered = new Set<string>();
   #final: Seq = 0;
+  #sides: readonly (readonly PeerId[])[] = [];
 
   constructor(diagram: DiagramData) {
     this.#diagram = diagram;
@@ -199,18 +222,18 @@ export class Narrator {
 
   /** `before` is the snapshot of the event's peer before the event. */
   apply(event: TraceEvent, before: PeerSnapshot | undefined): void {
-    const { at } = event;
     switch (event.kind) {
       case 'notes':
-        this.#add({ at, kind: 'noted', text: event.text });
+        this.#add(event, { kind: 'noted', text: event.text });
         break;
       case 'splits':
-        this.#add({ at, kind: 'split', sides: event.sides });
+        this.#add(event, { kind: 'split', sides: event.sides, before: this.#sides });
+        this.#sides = event.sides;
         break;
       case 'judged':
         break;
       case 'fails':
-        this.#add({ at, kind: 'failed', failure: event });
+        this.#add(event, { kind: 'failed', failure: event });
         break;
       case 'treats':
         this.#narrateTreatment(event);
@@ -219,13 +242,13 @@ export class Narrator {
         this.#narrateSent(event);
         break;
       case 'arrived':
-        this.#narrateArrived(event.frame, at);
+        this.#narrateArrived(event);
         break;
       case 'lost': {
         const frame = this.#diagram.frame(event.frame);
         if (!event.byHand || frame === undefined) break;
         const { from, to, content } = frame;
-        this.#add({ at, kind: 'lost', from, to, content });
+        this.#add(event, { kind: 'lost', from, to, content });
         break;
       }
       default:
@@ -238,9 +261,9 @@ export class Narrator {
     const frame = 'frame' in event ? this.#diagram.frame(event.frame) : undefined;
     this.#retellAsTurns();
     if (event.kind === 'wakes')
-      this.turns.begin(event.at, event.peer, { kind: 'timer', name: event.timer });
+      this.turns.begin(event, event.peer, { kind: 'timer', name: event.timer });
     else if (event.kind === 'arrived' && frame !== undefined)
-      this.turns.begin(event.at, frame.to, { kind: 'message', frame });
+      this.turns.begin(event, frame.to, { kind: 'message', frame });
     else this.turns.apply(event, frame);
     this.apply(event, before);
     this.#retellAsTurns();
@@ -250,33 +273,35 @@ export class Narrator {
   #retellAsTurns(): void {
     for (const item of this.narrative.splice(this.#retold)) {
       const cause = turnCauseOf(item);
-      if (cause !== null && 'peer' in item) this.turns.begin(item.at, item.peer, cause);
+      const [event] = item.events;
+      if (cause !== null && event !== undefined && 'peer' in item)
+        this.turns.begin(event, item.peer, cause);
       else this.narrative.push(item);
     }
     this.#retold = this.narrative.length;
   }
 
   /** Merges the two directions of a connection, if they change together. */
-  #narrateTreatment({ at, from, how, to }: Extract<TraceEvent, { kind: 'treats' }>): void {
+  #narrateTreatment(event: Extract<TraceEvent, { kind: 'treats' }>): void {
+    const { at, from, how, to } = event;
     const last = this.narrative.at(-1);
     const isReverse = last?.kind === 'treated' && last.from === to && last.to === from;
     if (isReverse && last.at === at && last.how === how) {
-      this.#change(this.narrative.length - 1, { ...last, isBoth: true });
-    } else this.#add({ at, kind: 'treated', from, to, how, isBoth: false });
+      this.#extendLast(event, { ...last, isBoth: true });
+    } else this.#add(event, { kind: 'treated', from, to, how, isBoth: false });
   }
 
   #narrateOfPeer(event: EventOfPeer, before: PeerSnapshot | undefined): void {
-    const { at, peer } = event;
+    const { peer } = event;
     switch (event.kind) {
       case 'begins':
-        if (before?.doing === 'gone') this.#add({ at, kind: 'began', peer });
+        if (before?.doing === 'gone') this.#add(event, { kind: 'began', peer });
         // A peer that was already running has only begun to share its trace.
         else if (before === undefined && event.log.length === 0)
-          this.#add({ at, kind: 'joined', peer });
+          this.#add(event, { kind: 'joined', peer });
         break;
       case 'ends':
-        this.#add({
-          at,
+        this.#add(event, {
           kind: 'ended',
           peer,
           how: event.how,
@@ -284,13 +309,13 @@ export class Narrator {
         });
         break;
       case 'freezes':
-        this.#add({ at, kind: 'froze', peer });
+        this.#add(event, { kind: 'froze', peer });
         break;
       case 'thaws':
-        this.#add({ at, kind: 'thawed', peer });
+        this.#add(event, { kind: 'thawed', peer });
         break;
       case 'writes':
-        this.#add({ at, kind: 'wrote', peer, text: event.text });
+        this.#add(event, { kind: 'wrote', peer, text: event.text });
         break;
       case 'link-up':
         this.#ended.delete(`${peer} ${event.with}`);
@@ -302,12 +327,21 @@ export class Narrator {
         this.#narrateLog(event, before);
         break;
       case 'finds-final':
-        this.#narrateFinal(peer, event.seq, at, before);
+        this.#narrateFinal(event, before);
         break;
       case 'places': {
         if (before?.doing !== 'leads-for-now') break;
         const text = this.#heldBy(peer).find(({ id }) => id === event.id)?.text ?? '';
-        this.#add({ at, kind: 'placed', peer, place: event.place, text });
+        const entry = snapshotEntriesBetween(before.log, before.log.final, Infinity).find(
+          ({ content }) => content.kind === 'message' && content.message.id === event.id,
+        );
+        this.#add(event, {
+          kind: 'placed',
+          peer,
+          place: event.place,
+          text,
+          seq: entry?.seq ?? null,
+        });
         break;
       }
       case 'stands':
@@ -333,14 +367,20 @@ export class Narrator {
       .map(({ text }) => text);
   }
 
-  #add(item: NarrativeItem): void {
-    this.narrative.push(item);
+  #add(event: TraceEvent, content: NarrativeContent): void {
+    this.narrative.push({ ...content, at: event.at, events: [event] });
     this.changes += 1;
   }
 
-  /** Replaces an existing item, to merge a similar event into it. */
-  #change(index: number, item: NarrativeItem): void {
-    this.narrative[index] = item;
+  /** The item that a similar event may join: the last one, if it is recent. */
+  #openItem({ at }: TraceEvent): NarrativeItem | undefined {
+    const last = this.narrative.at(-1);
+    return last !== undefined && at - last.at < SAME_CAUSE_MS ? last : undefined;
+  }
+
+  /** Replaces the last item with one that also tells of this event. */
+  #extendLast(event: TraceEvent, item: NarrativeItem): void {
+    this.narrative[this.narrative.length - 1] = { ...item, events: [...item.events, event] };
     this.changes += 1;
   }
 
@@ -348,17 +388,21 @@ export class Narrator {
     event: Extract<TraceEvent, { kind: 'logs' }>,
     before: PeerSnapshot | undefined,
   ): void {
-    const { at, peer, after, cells } = event;
+    const { peer, after, cells } = event;
     if (after !== null && before !== undefined) {
       const gone = numberedMessagesIn(snapshotEntriesBetween(before.log, after, Infinity));
-      if (gone.length > 0) this.#add({ at, kind: 'withdrew', peer, messages: gone });
+      if (gone.length > 0) this.#add(event, { kind: 'withdrew', peer, messages: gone });
     }
     const messages = numberedMessagesIn(cells.filter(({ epoch }) => epoch[1] === peer));
     if (before?.doing !== 'leads' || messages.length === 0) return;
-    this.#add({ at, kind: 'numbered', peer, messages });
+    this.#add(event, { kind: 'numbered', peer, messages });
   }
 
-  #narrateFinal(peer: PeerId, seq: Seq, at: number, before: PeerSnapshot | undefined): void {
+  #narrateFinal(
+    event: Extract<TraceEvent, { kind: 'finds-final' }>,
+    before: PeerSnapshot | undefined,
+  ): void {
+    const { peer, seq } = event;
     if (before === undefined || (before.doing !== 'leads' && !this.#followsUntracedLeader(before)))
       return;
     const { log, status } = before;
@@ -368,7 +412,7 @@ export class Narrator {
     this.#final = Math.max(this.#final, seq);
     for (const { content } of cells) {
       if (content.kind !== 'voters') continue;
-      this.#add({ at, kind: 'voters-changed', peer, voters: content.voters });
+      this.#add(event, { kind: 'voters-changed', peer, voters: content.voters });
     }
     const messages = numberedMessagesIn(cells);
     if (messages.length === 0) return;
@@ -376,7 +420,7 @@ export class Narrator {
     const holders = voters.filter(
       (id) => (id === peer ? log.stored : (this.#stored.get(`${id} ${peer}`) ?? 0)) >= seq,
     );
-    this.#add({ at, kind: 'final', peer, holders, voters: voters.length, messages });
+    this.#add(event, { kind: 'final', peer, holders, voters: voters.length, messages });
   }
 
   #isTraced(peer: PeerId): boolean {
@@ -388,16 +432,14 @@ export class Narrator {
     return status !== null && status.leader !== null && !this.#isTraced(status.leader);
   }
 
-  #narrateStatus(
-    { at, peer, standing: status }: Extract<TraceEvent, { kind: 'stands' }>,
-    before: PeerSnapshot | undefined,
-  ): void {
+  #narrateStatus(event: StatusEvent, before: PeerSnapshot | undefined): void {
+    const { peer, standing: status } = event;
     const previousStatus = before?.status ?? null;
     const earlierSuspects = previousStatus?.suspects ?? [];
     for (const about of status.suspects) {
-      if (!earlierSuspects.includes(about)) this.#narrateSilence(at, peer, about);
+      if (!earlierSuspects.includes(about)) this.#narrateSilence(event, about);
     }
-    if (status.role === 'follower') this.#narrateFollowing(at, peer, status, previousStatus);
+    if (status.role === 'follower') this.#narrateFollowing(event, previousStatus);
     const isAgain = this.#ledEpochs.get(peer) === status.epoch[0];
     if (status.role === 'leader' && status.established) this.#ledEpochs.set(peer, status.epoch[0]);
     // The peer was not traced before its first status, so this is no change.
@@ -406,21 +448,17 @@ export class Narrator {
     const now = this.#diagram.lane(peer)?.snapshots.at(-1) ?? before;
     if (now.doing === 'leads' && before.doing !== 'leads') {
       const promisedBy = [...(this.#campaigns.get(peer)?.promises ?? [])];
-      this.#add({ at, kind: 'led', peer, isAgain, promisedBy, voters: voters.length });
+      this.#add(event, { kind: 'led', peer, isAgain, promisedBy, voters: voters.length });
       this.#campaigns.delete(peer);
     } else if (now.doing === 'leads-for-now' && before.doing !== 'leads-for-now') {
       const hears = voters.filter((id) => id === peer || connected.includes(id)).length;
       const wasLeader = before.doing === 'leads';
-      this.#add({ at, kind: 'led-for-now', peer, hears, voters: voters.length, wasLeader });
-    } else if (isUnheard(now) && !isUnheard(before)) this.#add({ at, kind: 'unheard', peer });
+      this.#add(event, { kind: 'led-for-now', peer, hears, voters: voters.length, wasLeader });
+    } else if (isUnheard(now) && !isUnheard(before)) this.#add(event, { kind: 'unheard', peer });
   }
 
-  #narrateFollowing(
-    at: number,
-    peer: PeerId,
-    status: TracedStatus,
-    before: TracedStatus | null,
-  ): void {
+  #narrateFollowing(event: StatusEvent, before: TracedStatus | null): void {
+    const { at, peer, standing: status } = event;
     const { breaks, established, leader } = status;
     if (leader === null) return;
     const isNews = leader !== before?.leader || established !== before.established;
@@ -428,67 +466,78 @@ export class Narrator {
     const isDetour = ({ suspects }: TracedStatus): boolean => suspects.includes(leader);
     const isNewDetour = isDetour(status) && (isNews || !isDetour(before));
     if (established && isNewDetour && leaders?.doing === 'leads') {
-      this.#add({ at, kind: 'detoured', peer, leader });
+      this.#add(event, { kind: 'detoured', peer, leader });
     } else if (isNews && (!this.#isTraced(leader) || before?.role === 'leader')) {
-      this.#add({ at, kind: 'followed', peer, leader, established });
+      this.#add(event, { kind: 'followed', peer, leader, established });
     }
     if (breaks === undefined || breaks === before?.breaks) return;
     // A resumed peer follows, is unheard, and follows again, all with one wait.
     const told = this.narrative.findLast((item) => item.kind === 'held-back' && item.peer === peer);
     if (told?.kind === 'held-back' && told.breaks === breaks && at - told.at < SAME_CAUSE_MS)
       return;
-    this.#add({ at, kind: 'held-back', peer, leader, breaks });
+    this.#add(event, { kind: 'held-back', peer, leader, breaks });
   }
 
-  /** Merges losses of contact with one cause into one item. */
-  #narrateSilence(at: number, peer: PeerId, about: PeerId): void {
+  /** Merges consecutive losses of contact, as long as all of them last. */
+  #narrateSilence(event: StatusEvent, about: PeerId): void {
+    const { at, peer } = event;
     const silence = { at, peer, about, isEnded: this.#ended.has(`${peer} ${about}`) };
-    const index = this.narrative.findLastIndex(({ kind }) => kind === 'silence');
-    const last = this.narrative[index];
-    const cause = this.narrative.findLastIndex(({ kind }) => kind === 'ended' || kind === 'split');
-    if (last?.kind === 'silence' && index > cause && at - last.at < SAME_CAUSE_MS) {
-      this.#change(index, { ...last, silences: [...last.silences, silence] });
-    } else this.#add({ at, kind: 'silence', silences: [silence] });
+    const last = this.#openItem(event);
+    const lasts = (loss: ContactLoss): boolean =>
+      (loss.peer !== peer || loss.about !== about) &&
+      this.#diagram.lane(loss.peer)?.snapshots.at(-1)?.status?.suspects.includes(loss.about) ===
+        true;
+    if (last?.kind === 'silence' && last.silences.every(lasts)) {
+      this.#extendLast(event, { ...last, silences: [...last.silences, silence] });
+    } else this.#add(event, { kind: 'silence', silences: [silence] });
   }
 
-  #narrateSent({ at, from, to, content }: Extract<TraceEvent, { kind: 'sent' }>): void {
-    if (content.kind === 'election') {
-      this.#narrateCandidacy(at, from, to);
-    } else if (content.kind === 'prepare') {
-      const last = this.narrative.at(-1);
-      if (last?.kind === 'prepared' && last.peer === from && last.at === at) return;
-      // A leader prepares a higher epoch without a pre-vote.
-      if (!this.#campaigns.has(from)) this.#beginCampaign(from);
-      const supporters = [...(this.#campaigns.get(from)?.supporters ?? [])];
-      this.#add({ at, kind: 'prepared', peer: from, supporters });
-    }
+  #narrateSent(event: SentEvent): void {
+    const { content } = event;
+    if (content.kind === 'election') this.#narrateCandidacy(event);
+    else if (content.kind === 'answer') this.#narrateOutranked(event);
+    else if (content.kind === 'refuse') this.#narrateRefusal(event, content.leader);
+    else if (content.kind === 'prepare') this.#narratePrepared(event);
+  }
+
+  #narratePrepared(event: SentEvent): void {
+    const { at, from } = event;
+    const last = this.#openItem(event);
+    if (last?.kind === 'prepared' && last.peer === from && last.at === at)
+      return this.#extendLast(event, last);
+    // A leader prepares a higher epoch without a pre-vote.
+    if (!this.#campaigns.has(from)) this.#beginCampaign(from);
+    const supporters = [...(this.#campaigns.get(from)?.supporters ?? [])];
+    this.#add(event, { kind: 'prepared', peer: from, supporters });
   }
 
   #beginCampaign(peer: PeerId): void {
     this.#campaigns.set(peer, { supporters: new Set(), promises: new Set() });
   }
 
-  #narrateCandidacy(at: number, peer: PeerId, to: PeerId): void {
-    const last = this.narrative.at(-1);
+  #narrateCandidacy(event: SentEvent): void {
+    const { at, from: peer, to } = event;
+    const last = this.#openItem(event);
     const bids = last?.kind === 'stood' ? last.bids : [];
     const bid = bids.at(-1);
     if (last?.kind === 'stood' && bid?.peer === peer && bid.at === at) {
       const longer = { ...bid, asked: [...bid.asked, to] };
-      this.#change(this.narrative.length - 1, { ...last, bids: [...bids.slice(0, -1), longer] });
+      this.#extendLast(event, { ...last, bids: [...bids.slice(0, -1), longer] });
       return;
     }
     this.#beginCampaign(peer);
     const next = { at, peer, asked: [to] };
     if (last?.kind === 'stood' && this.#isLargeGroup) {
-      this.#change(this.narrative.length - 1, { ...last, bids: [...bids, next] });
-    } else this.#add({ at, kind: 'stood', bids: [next] });
+      this.#extendLast(event, { ...last, bids: [...bids, next] });
+    } else this.#add(event, { kind: 'stood', bids: [next] });
   }
 
-  #narrateOutranked(at: number, peer: PeerId, by: PeerId): void {
-    const last = this.narrative.at(-1);
+  #narrateOutranked(event: SentEvent): void {
+    const { from: by, to } = event;
+    const last = this.#openItem(event);
     if (last?.kind === 'outranked' && last.by === by) {
-      this.#change(this.narrative.length - 1, { ...last, others: [...last.others, { at, peer }] });
-    } else this.#add({ at, kind: 'outranked', by, others: [{ at, peer }] });
+      this.#extendLast(event, { ...last, others: [...last.others, to] });
+    } else this.#add(event, { kind: 'outranked', by, others: [to] });
   }
 
   /** In a large group, peers that do the same share one item. */
@@ -497,18 +546,21 @@ export class Narrator {
   }
 
   /** Merges consecutive refusals with the same reason. */
-  #narrateRefusal(at: number, peer: PeerId, by: PeerId, leader: PeerId): void {
-    const index = this.narrative.findLastIndex(
-      ({ kind }) => kind === 'refused' || kind === 'stood',
-    );
-    const last = this.narrative[index];
-    if (last?.kind === 'refused' && last.peer === peer && last.leader === leader) {
-      this.#change(index, { ...last, by: [...last.by, by] });
-    } else this.#add({ at, kind: 'refused', peer, by: [by], leader });
+  #narrateRefusal(event: SentEvent, leader: PeerId): void {
+    const { from, to: peer } = event;
+    const last = this.#openItem(event);
+    if (
+      last?.kind === 'refused' &&
+      last.peer === peer &&
+      last.leader === leader &&
+      !last.by.includes(from)
+    ) {
+      this.#extendLast(event, { ...last, by: [...last.by, from] });
+    } else this.#add(event, { kind: 'refused', peer, by: [from], leader });
   }
 
-  #narrateArrived(number: number, at: number): void {
-    const frame = this.#diagram.frame(number);
+  #narrateArrived(event: Extract<TraceEvent, { kind: 'arrived' }>): void {
+    const frame = this.#diagram.frame(event.frame);
     if (frame === undefined) return;
     const { from, to, content, isQuiet } = frame;
     switch (content.kind) {
@@ -518,7 +570,7 @@ export class Narrator {
         for (const cell of newEntries) this.#numbered.add(keyOf(cell));
         const messages = numberedMessagesIn(newEntries);
         if (messages.length === 0) break;
-        this.#add({ at, kind: 'numbered', peer: from, messages });
+        this.#add(event, { kind: 'numbered', peer: from, messages });
         break;
       }
       case 'support':
@@ -527,19 +579,13 @@ export class Narrator {
       case 'promise':
         this.#campaigns.get(to)?.promises.add(from);
         break;
-      case 'answer':
-        this.#narrateOutranked(at, to, from);
-        break;
-      case 'refuse':
-        this.#narrateRefusal(at, to, from, content.leader);
-        break;
       case 'ack':
         this.#stored.set(`${from} ${to}`, content.seq);
         break;
       case 'entries': {
         const messages = numberedMessagesIn(content.cells);
         if (messages.length > 0) {
-          this.#add({ at, kind: 'caught-up', peer: to, from, messages });
+          this.#add(event, { kind: 'caught-up', peer: to, from, messages });
         }
         break;
       }
@@ -570,16 +616,24 @@ export function candidatesOf(bids: readonly NarratedCandidacy[]): {
 /** An item that spans a period, cut off at the given time. */
 export function narrativeItemAt(item: NarrativeItem, at: number): NarrativeItem {
   const hasHappened = (part: { readonly at: number }): boolean => part.at <= at;
+  const events = item.events.filter(hasHappened);
   switch (item.kind) {
     case 'silence':
-      return { ...item, silences: item.silences.filter(hasHappened) };
+      return { ...item, events, silences: item.silences.filter(hasHappened) };
     case 'stood':
-      return { ...item, bids: item.bids.filter(hasHappened) };
+      return { ...item, events, bids: item.bids.filter(hasHappened) };
     case 'outranked':
-      return { ...item, others: item.others.filter(hasHappened) };
+      return { ...item, events, others: item.others.slice(0, events.length) };
+    case 'refused':
+      return { ...item, events, by: item.by.slice(0, events.length) };
     default:
       return item;
   }
+}
+
+/** The time of an item's last event. */
+export function endOf({ at, events }: NarrativeItem): number {
+  return events.at(-1)?.at ?? at;
 }
 
 function allMessagesIn({ waiting, log }: PeerSnapshot): readonly TracedMessage[] {

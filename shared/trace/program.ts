@@ -16,6 +16,8 @@ export interface Turn {
   readonly at: number;
   readonly peer: PeerId;
   readonly cause: TurnCause;
+  /** The event that sets it off, and those of the answer. */
+  readonly events: TraceEvent[];
   /** The turn repeats an earlier one, and changes nothing. */
   isQuiet: boolean;
   /** The lines that the program has written to standard error. */
@@ -46,11 +48,12 @@ export class TurnTracker {
     this.#onNotable = onNotable;
   }
 
-  begin(at: number, peer: PeerId, cause: TurnCause): void {
+  begin(event: TraceEvent, peer: PeerId, cause: TurnCause): void {
     const turn = {
-      at,
+      at: event.at,
       peer,
       cause,
+      events: [event],
       isQuiet: true,
       prints: [],
       kept: null,
@@ -72,7 +75,9 @@ export class TurnTracker {
     if (turn?.at !== event.at) return;
     if (event.kind === 'fails' && event.peers.includes(turn.peer)) this.#reveal(turn);
     const peer = event.kind === 'sent' ? event.from : 'peer' in event ? event.peer : null;
-    if (peer === turn.peer && this.#add(turn, event, frame)) this.#reveal(turn);
+    if (peer !== turn.peer || !isProgramEvent(event)) return;
+    turn.events.push(event);
+    if (this.#add(turn, event, frame)) this.#reveal(turn);
   }
 
   /** Returns whether the event is news. */

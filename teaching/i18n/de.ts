@@ -10,7 +10,7 @@ import type { ElectionReason, LeaderLoss } from '../../shared/trace/election-cau
 import type { PeerActivity } from '../../shared/trace/peer-snapshot.ts';
 import { isEpochOpener } from '../../shared/trace/timeline.ts';
 import {
-  type NarrativeItem,
+  type NarrativeContent,
   type NumberedMessage,
   type ContactLoss,
   candidatesOf,
@@ -19,6 +19,7 @@ import { grammarOf } from '../../shared/i18n/grammar.ts';
 import { groupContactLosses } from './contact-losses.ts';
 import { programGerman } from './program-de.ts';
 import type { NameOf } from './program-parts.ts';
+import { reconnectedIn } from './split-change.ts';
 import type { TeachingTexts } from './en.ts';
 
 const { and } = grammarOf('de');
@@ -196,7 +197,7 @@ function frameMeaning(content: FrameContent, from: string, to: string): string {
   }
 }
 
-function tell(item: NarrativeItem, nameOf: NameOf): string {
+function tell(item: NarrativeContent, nameOf: NameOf): string {
   const name = 'peer' in item ? nameOf(item.peer) : '';
   switch (item.kind) {
     case 'wrote':
@@ -212,7 +213,9 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
       return `${people(holders, nameOf)} ${have} ${numbers(item.messages)} gespeichert. ${quorum(holders.length, voters)}: endgültig.`;
     }
     case 'placed':
-      return `${quote(item.text)} bekommt von ${name} vorläufig Platz ${item.place}.`;
+      return item.seq === null
+        ? `${quote(item.text)} bekommt von ${name} vorläufig Platz ${item.place} unter den wartenden Nachrichten.`
+        : `Ohne Quorum wird #${item.seq} nicht endgültig. Deshalb bekommt ${quote(item.text)} von ${name} vorläufig Platz ${item.place} unter den wartenden Nachrichten.`;
     case 'ended': {
       const { how, unsaved } = item;
       if (how !== 'crashed') return `${name} geht.`;
@@ -230,9 +233,7 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
     case 'thawed':
       return `${name} macht weiter, als wäre nichts gewesen.`;
     case 'split':
-      return item.sides.length < 2
-        ? 'Das Netz ist wieder ganz.'
-        : `Das Netz zerfällt: ${item.sides.map((side) => people(side, nameOf)).join(' | ')}.`;
+      return tellSplit(item, nameOf);
     case 'treated':
       return tellTreatment(item, nameOf);
     case 'handled':
@@ -262,18 +263,14 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
       if (others.length === 0) return asks;
       return `${asks} ${people(others, nameOf)} ${forms(others.length, 'fragt', 'fragen')} dasselbe.`;
     }
-    case 'outranked': {
-      const others = [...new Set(item.others.map(({ peer }) => peer))];
-      const wait =
-        others.length === 1 ? `${people(others, nameOf)} wartet.` : 'Alle anderen warten.';
-      return `${nameOf(item.by)} hat die höhere Nummer und sagt zu ${people(others, nameOf)}: Nein, ich. ${wait}`;
-    }
+    case 'outranked':
+      return `${nameOf(item.by)} hat die höhere Nummer und sagt zu ${people([...new Set(item.others)], nameOf)}: Nein, ich.`;
     case 'refused': {
       const { by, leader } = item;
       if (by.length === 1 && by[0] === leader) {
         return `${nameOf(leader)} sagt zu ${name}: Ich leite schon.`;
       }
-      return `${name} erfährt von ${people(by, nameOf)}, dass ${nameOf(leader)} schon leitet.`;
+      return `${people(by, nameOf)} ${forms(by.length, 'sagt', 'sagen')} zu ${name}, dass ${nameOf(leader)} schon leitet.`;
     }
     case 'prepared': {
       const { supporters } = item;
@@ -294,7 +291,7 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
 }
 
 function tellFollower(
-  item: Extract<NarrativeItem, { kind: 'followed' | 'unheard' | 'detoured' | 'held-back' }>,
+  item: Extract<NarrativeContent, { kind: 'followed' | 'unheard' | 'detoured' | 'held-back' }>,
   nameOf: NameOf,
 ): string {
   const name = nameOf(item.peer);
@@ -316,7 +313,20 @@ function tellFollower(
   }
 }
 
-function tellTreatment(item: Extract<NarrativeItem, { kind: 'treated' }>, nameOf: NameOf): string {
+function tellSplit(item: Extract<NarrativeContent, { kind: 'split' }>, nameOf: NameOf): string {
+  if (item.sides.length < 2) return 'Das Netz ist wieder ganz.';
+  const sides = item.sides.map((side) => people(side, nameOf)).join(' | ');
+  if (item.before.length < 2) return `Das Netz zerfällt: ${sides}.`;
+  const still = `Das Netz bleibt geteilt, jetzt in ${sides}.`;
+  const change = reconnectedIn(item);
+  if (change === null) return still;
+  return `${people(change.back, nameOf)} ${forms(change.back.length, 'ist', 'sind')} wieder auf der Seite von ${people(change.stayed, nameOf)}. ${still}`;
+}
+
+function tellTreatment(
+  item: Extract<NarrativeContent, { kind: 'treated' }>,
+  nameOf: NameOf,
+): string {
   const { from, how, isBoth, to } = item;
   const one = treated[how](nameOf(from), nameOf(to));
   if (!isBoth) return one;
@@ -380,7 +390,7 @@ function leaderLoss(loss: LeaderLoss, name: string, nameOf: NameOf): string {
 }
 
 function tellLeader(
-  { peer, isAgain, promisedBy, voters }: Extract<NarrativeItem, { kind: 'led' }>,
+  { peer, isAgain, promisedBy, voters }: Extract<NarrativeContent, { kind: 'led' }>,
   nameOf: NameOf,
 ): string {
   const name = nameOf(peer);

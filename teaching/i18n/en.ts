@@ -10,7 +10,7 @@ import type { ElectionReason, LeaderLoss } from '../../shared/trace/election-cau
 import type { PeerActivity } from '../../shared/trace/peer-snapshot.ts';
 import { isEpochOpener } from '../../shared/trace/timeline.ts';
 import {
-  type NarrativeItem,
+  type NarrativeContent,
   type NumberedMessage,
   type ContactLoss,
   candidatesOf,
@@ -19,6 +19,7 @@ import { grammarOf } from '../../shared/i18n/grammar.ts';
 import { groupContactLosses } from './contact-losses.ts';
 import { programEnglish } from './program-en.ts';
 import type { NameOf } from './program-parts.ts';
+import { reconnectedIn } from './split-change.ts';
 
 const { and } = grammarOf('en-GB');
 const signs: ReadonlyMap<string, string> = new Map([
@@ -190,7 +191,7 @@ function frameMeaning(content: FrameContent, from: string, to: string): string {
   }
 }
 
-function tell(item: NarrativeItem, nameOf: NameOf): string {
+function tell(item: NarrativeContent, nameOf: NameOf): string {
   const name = 'peer' in item ? nameOf(item.peer) : '';
   switch (item.kind) {
     case 'wrote':
@@ -204,7 +205,9 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
       return `${stored}. ${quorum(holders.length, voters)}: final.`;
     }
     case 'placed':
-      return `${name} gives ${quote(item.text)} place ${item.place}, for now.`;
+      return item.seq === null
+        ? `${name} gives ${quote(item.text)} place ${item.place} among the messages that wait, for now.`
+        : `Without a quorum, #${item.seq} can’t become final. So ${name} gives ${quote(item.text)} place ${item.place} among the messages that wait, for now.`;
     case 'ended': {
       const { how, unsaved } = item;
       if (how !== 'crashed') return `${name} leaves.`;
@@ -222,9 +225,7 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
     case 'thawed':
       return `${name} goes on as if nothing had happened.`;
     case 'split':
-      return item.sides.length < 2
-        ? 'The network is whole again.'
-        : `The network splits: ${item.sides.map((side) => people(side, nameOf)).join(' | ')}.`;
+      return tellSplit(item, nameOf);
     case 'treated':
       return tellTreatment(item, nameOf);
     case 'handled':
@@ -254,11 +255,8 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
       if (others.length === 0) return asks;
       return `${asks} ${people(others, nameOf)} ${others.length === 1 ? 'asks' : 'ask'} the same.`;
     }
-    case 'outranked': {
-      const others = [...new Set(item.others.map(({ peer }) => peer))];
-      const wait = others.length === 1 ? `${people(others, nameOf)} waits.` : 'They wait.';
-      return `${nameOf(item.by)} has the higher number and tells ${people(others, nameOf)}: no, I will. ${wait}`;
-    }
+    case 'outranked':
+      return `${nameOf(item.by)} has the higher number and tells ${people([...new Set(item.others)], nameOf)}: no, I will.`;
     case 'refused': {
       const { by, leader } = item;
       if (by.length === 1 && by[0] === leader) {
@@ -283,7 +281,7 @@ function tell(item: NarrativeItem, nameOf: NameOf): string {
 }
 
 function tellFollower(
-  item: Extract<NarrativeItem, { kind: 'followed' | 'unheard' | 'detoured' | 'held-back' }>,
+  item: Extract<NarrativeContent, { kind: 'followed' | 'unheard' | 'detoured' | 'held-back' }>,
   nameOf: NameOf,
 ): string {
   const name = nameOf(item.peer);
@@ -305,7 +303,20 @@ function tellFollower(
   }
 }
 
-function tellTreatment(item: Extract<NarrativeItem, { kind: 'treated' }>, nameOf: NameOf): string {
+function tellSplit(item: Extract<NarrativeContent, { kind: 'split' }>, nameOf: NameOf): string {
+  if (item.sides.length < 2) return 'The network is whole again.';
+  const sides = item.sides.map((side) => people(side, nameOf)).join(' | ');
+  if (item.before.length < 2) return `The network splits: ${sides}.`;
+  const still = `The network is still split, now into ${sides}.`;
+  const change = reconnectedIn(item);
+  if (change === null) return still;
+  return `${people(change.back, nameOf)} ${are(change.back.length)} back on the side of ${people(change.stayed, nameOf)}. ${still}`;
+}
+
+function tellTreatment(
+  item: Extract<NarrativeContent, { kind: 'treated' }>,
+  nameOf: NameOf,
+): string {
   const { from, how, isBoth, to } = item;
   const one = treated[how](nameOf(from), nameOf(to));
   if (!isBoth) return one;
@@ -367,7 +378,7 @@ function leaderLoss(loss: LeaderLoss, name: string, nameOf: NameOf): string {
 }
 
 function tellLeader(
-  { peer, isAgain, promisedBy, voters }: Extract<NarrativeItem, { kind: 'led' }>,
+  { peer, isAgain, promisedBy, voters }: Extract<NarrativeContent, { kind: 'led' }>,
   nameOf: NameOf,
 ): string {
   const name = nameOf(peer);

@@ -2,7 +2,7 @@
 import './narrative.css';
 import { memo, useLayoutEffect, useRef } from 'react';
 import { partitionPoint } from '../../shared/trace/timeline.ts';
-import { narrativeItemAt } from '../../shared/trace/narrative.ts';
+import { type NarrativeItem, endOf, narrativeItemAt } from '../../shared/trace/narrative.ts';
 import { texts } from '../i18n/index.ts';
 import { TurnDetails } from './program/turn-details.tsx';
 import { rovingFocus } from './roving-focus.ts';
@@ -46,7 +46,7 @@ export const NarrativePanel = memo(function NarrativePanel({ timeline, since, at
               title={texts.goThere(texts.seconds(item.at - since))}
               onClick={() => onGo(item.at)}
             >
-              <time>{texts.seconds(item.at - since)}</time>
+              <TimeSpan item={narrativeItemAt(item, at)} since={since} />
               <span>
                 {texts.tell(narrativeItemAt(item, at), nameOf)}
                 {item.kind === 'handled' && <TurnDetails turn={item.turn} />}
@@ -58,3 +58,10 @@ export const NarrativePanel = memo(function NarrativePanel({ timeline, since, at
     </section>
   );
 });
+
+/** A sentence about several events has the times of the first and the last. */
+function TimeSpan({ item, since }: { readonly item: NarrativeItem; readonly since: number }) {
+  const from = texts.seconds(item.at - since);
+  const to = texts.seconds(endOf(item) - since);
+  return <time>{from === to ? from : `${from}\n–${to}`}</time>;
+}
