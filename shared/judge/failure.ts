@@ -1,8 +1,9 @@
 /** Why a run fails, in sentences that name the peers and the moment. */
 import type { PeerId } from '../model.ts';
-import type { OrderViolation } from '../trace/order-checker.ts';
+import type { FailureFacts } from '../trace/events.ts';
+import type { Delivery, OrderViolation } from '../trace/order-checker.ts';
 import type { JudgeEvent } from './lines.ts';
-import { excerpt, peersNamed, quoted, seconds } from './wording.ts';
+import { clipped, excerpt, peersNamed, quoted, seconds } from './wording.ts';
 
 export const RULES = {
   1: 'Once the faults are over, every running peer names the highest running id.',
@@ -30,7 +31,22 @@ export interface Failure {
   readonly text: string;
 }
 
-export function orderFailure(violation: OrderViolation): Failure {
+/** A failure with the facts of its sentence, from which the page words it in other languages. */
+export interface ExplainedFailure extends Failure {
+  readonly facts: FailureFacts;
+}
+
+export function orderFailure(violation: OrderViolation): ExplainedFailure {
+  const brief = ({ at, peer, seq, text }: Delivery) => ({ at, peer, seq, text: excerpt(text) });
+  const delivery = brief(violation.delivery);
+  const facts =
+    'earlier' in violation
+      ? { ...violation, delivery, earlier: brief(violation.earlier) }
+      : { ...violation, delivery };
+  return { ...describeViolation(violation), facts };
+}
+
+function describeViolation(violation: OrderViolation): Failure {
   const { at, peer, seq, text } = violation.delivery;
   const { kind } = violation;
   const deed = `At ${seconds(at)}, peer ${peer} delivered ${quoted(text)} as number ${seq}`;
@@ -61,19 +77,20 @@ export function leaderFailure(
   peer: PeerId,
   { leader: named, namedAt }: { readonly leader: PeerId | null; readonly namedAt: number },
   highest: PeerId,
-): Failure {
+): ExplainedFailure {
   const name = named === null ? 'no leader' : `${named} as the leader`;
   const text = `At ${seconds(at)}, peer ${peer} named ${name}${namedAt < at ? `, as it had since ${seconds(namedAt)}` : ''}. The highest running id was ${highest}. No peer had started or crashed since ${seconds(calmSince)}, and the network was whole.`;
-  return { at, rule: 1, kind: 'wrong-leader', peers: [peer], text };
+  const facts = { kind: 'wrong-leader', peer, named, namedAt, highest, calmSince } as const;
+  return { at, rule: 1, kind: 'wrong-leader', peers: [peer], text, facts };
 }
 
 export function lossFailure(
   at: number,
   write: { readonly at: number; readonly peer: PeerId; readonly text: string },
   peers: readonly PeerId[],
-): Failure {
+): ExplainedFailure {
   const text = `At ${seconds(at)}, 10 s after the last fault or write, ${peersNamed(peers)} had not delivered ${quoted(write.text)}. The user of peer ${write.peer} had written it at ${seconds(write.at)}.`;
-  return { at, rule: 4, kind: 'lost', peers, text };
+  return { at, rule: 4, kind: 'lost', peers, text, facts: { kind: 'lost', write } };
 }
 
 /** `deed` continues "The program …", and ends with the remedy. */
@@ -81,8 +98,16 @@ export function misbehaviour(
   kind: Misbehaviour,
   { event, peer }: { readonly event: JudgeEvent; readonly peer: PeerId },
   deed: string,
-): Failure {
-  const moment = `At ${seconds(event.now)}, peer ${peer} got the event ${excerpt(JSON.stringify(event))}\n`;
+): ExplainedFailure {
+  const json = excerpt(JSON.stringify(event));
+  const moment = `At ${seconds(event.now)}, peer ${peer} got the event ${json}\n`;
   const text = `${kind === 'unstarted' ? '' : moment}The program ${deed}`;
-  return { at: event.now, rule: null, kind, peers: [peer], text };
+  const facts = {
+    kind: 'misbehaviour',
+    how: kind,
+    peer,
+    event: json,
+    deed: clipped(`The program ${deed}`),
+  } as const;
+  return { at: event.now, rule: null, kind, peers: [peer], text, facts };
 }

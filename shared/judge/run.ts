@@ -6,10 +6,10 @@
 import type { PeerId } from '../model.ts';
 import type { TraceEvent, TraceListener } from '../trace/events.ts';
 import { OrderChecker } from '../trace/order-checker.ts';
-import { TEXT_LENGTH_MAX } from '../trace/recording.ts';
 import { must } from '../util/assert.ts';
 import { MinHeap } from '../util/min-heap.ts';
 import {
+  type ExplainedFailure,
   type Failure,
   leaderFailure,
   lossFailure,
@@ -22,6 +22,7 @@ import { FloodGuard } from './flood-guard.ts';
 import { type Answer, type JsonObject, type JudgeEvent, parseAnswer } from './lines.ts';
 import { type Flight, Network, randomOf } from './network.ts';
 import type { Deed, Plan, Step } from './plan.ts';
+import { clipped } from './wording.ts';
 
 const DELIVERY_MS = 10_000;
 /** A deadline comes after the events of its millisecond. */
@@ -158,12 +159,12 @@ export class Run {
     this.#options.onTrace?.({ ...event, at: this.#now });
   }
 
-  #fail(failure: Failure): void {
+  #fail({ facts, ...failure }: ExplainedFailure): void {
     if (this.#failure !== null) return;
     this.#failure = failure;
     this.#isOver = this.#options.outlastsFailure !== true;
     const { peers, rule, text } = failure;
-    this.#trace({ kind: 'fails', rule, peers: [...peers], text: clipped(text) });
+    this.#trace({ kind: 'fails', rule, peers: [...peers], text: clipped(text), facts });
   }
 
   #start(peer: PeerId): Question {
@@ -264,11 +265,18 @@ export class Run {
   }
 
   #setTimer(peer: PeerId, { timers }: Process, name: string, delayMs: number | null): void {
-    timers.delete(name);
-    if (delayMs === null) return;
+    const wasWaiting = timers.delete(name);
+    if (delayMs === null) {
+      if (wasWaiting && this.#options.onTrace)
+        this.#trace({ kind: 'cancels-timer', peer, timer: clipped(name) });
+      return;
+    }
+    // A delay of 1e999 is Infinity, which a recording can't hold.
+    const due = Math.min(this.#now + Math.ceil(delayMs), Number.MAX_SAFE_INTEGER);
+    if (this.#options.onTrace) this.#trace({ kind: 'sets-timer', peer, timer: clipped(name), due });
     const token = {};
     timers.set(name, token);
-    this.#at(this.#now + Math.ceil(delayMs), () => {
+    this.#at(due, () => {
       if (timers.get(name) !== token) return undefined;
       timers.delete(name);
       this.#trace({ kind: 'wakes', peer, timer: clipped(name) });
@@ -312,8 +320,4 @@ export class Run {
     }
     this.#isOver = true;
   }
-}
-
-function clipped(text: string): string {
-  return text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX - 1)}…` : text;
 }

@@ -1,5 +1,6 @@
 /** The parts of the judge's sentences. It speaks English, like the rest of the command line. */
 import type { PeerId } from '../model.ts';
+import { TEXT_LENGTH_MAX } from '../trace/recording.ts';
 import { sanitizeLine } from '../util/sanitize-line.ts';
 
 const EXCERPT_LENGTH_MAX = 160;
@@ -8,6 +9,11 @@ const EXCERPT_LENGTH_MAX = 160;
 export function excerpt(text: string): string {
   const line = sanitizeLine(text.slice(0, EXCERPT_LENGTH_MAX));
   return text.length > EXCERPT_LENGTH_MAX ? `${line}…` : line;
+}
+
+/** A text that fits into a recording. */
+export function clipped(text: string): string {
+  return text.length > TEXT_LENGTH_MAX ? `${text.slice(0, TEXT_LENGTH_MAX - 1)}…` : text;
 }
 
 export function quoted(text: string): string {

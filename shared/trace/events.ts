@@ -53,6 +53,8 @@ export type CheckResult = Omit<EventOf<'judged'>, 'at' | 'kind'>;
 
 export type TracedFailure = EventOf<'fails'>;
 
+export type FailureFacts = NonNullable<TracedFailure['facts']>;
+
 export type TracedMember = Extract<ReportedTraceEvent, { kind: 'knows' }>['members'][number];
 
 export type TraceListener = (event: TraceEvent) => void;

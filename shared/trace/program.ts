@@ -5,6 +5,7 @@
 import type { PeerId, Seq } from '../model.ts';
 import type { TracedFrame } from './diagram.ts';
 import type { FrameContent, TraceEvent } from './events.ts';
+import { type TimerChange, TimerTracker } from './timers.ts';
 
 export type TurnCause =
   | { readonly kind: 'start' | 'restart' }
@@ -28,20 +29,27 @@ export interface Turn {
   named?: PeerId | null;
   readonly delivered: { readonly seq: Seq; readonly text: string }[];
   readonly sent: TracedFrame[];
+  readonly timers: TimerChange[];
 }
 
 /** Whether only a judged program's trace has this event. */
 export function isProgramEvent(event: TraceEvent): boolean {
   if (event.kind === 'sent') return event.content.kind === 'foreign';
-  return ['names', 'delivers', 'wakes', 'keeps', 'prints', 'fails'].includes(event.kind);
+  return 'timer' in event || ['names', 'delivers', 'keeps', 'prints', 'fails'].includes(event.kind);
 }
+
+/** A timer's delay may vary by this factor and still be a repetition, since many programs draw it at random. */
+const DELAY_FACTOR_MAX = 3;
 
 export class TurnTracker {
   /** Oldest first. */
   readonly all: Turn[] = [];
+  readonly timers = new TimerTracker();
   readonly #onNotable: (turn: Turn) => void;
   /** For each peer, what it has last stored, and what it has last printed for each cause. */
   readonly #last = new Map<PeerId, Map<string, string>>();
+  /** For each peer, the last change of each timer for each cause. */
+  readonly #lastChanges = new Map<PeerId, Map<string, TimerChange>>();
 
   /** `onNotable` is called once for each turn that is not quiet, as soon as that is known. */
   constructor(onNotable: (turn: Turn) => void) {
@@ -59,9 +67,14 @@ export class TurnTracker {
       kept: null,
       delivered: [],
       sent: [],
+      timers: [],
     };
     this.all.push(turn);
-    if (cause.kind === 'restart') this.#last.delete(peer);
+    this.timers.apply(event);
+    if (cause.kind === 'restart') {
+      this.#last.delete(peer);
+      this.#lastChanges.delete(peer);
+    }
     const isRoutine =
       cause.kind === 'message'
         ? cause.frame.isQuiet
@@ -71,13 +84,15 @@ export class TurnTracker {
 
   /** Adds an event to the open turn, if it is part of that turn's answer. */
   apply(event: TraceEvent, frame: TracedFrame | undefined): void {
+    const change = this.timers.apply(event);
     const turn = this.all.at(-1);
     if (turn?.at !== event.at) return;
     if (event.kind === 'fails' && event.peers.includes(turn.peer)) this.#reveal(turn);
     const peer = event.kind === 'sent' ? event.from : 'peer' in event ? event.peer : null;
     if (peer !== turn.peer || !isProgramEvent(event)) return;
     turn.events.push(event);
-    if (this.#add(turn, event, frame)) this.#reveal(turn);
+    const isNews = change === null ? this.#add(turn, event, frame) : this.#addChange(turn, change);
+    if (isNews) this.#reveal(turn);
   }
 
   /** Returns whether the event is news. */
@@ -102,6 +117,21 @@ export class TurnTracker {
       default:
         return false;
     }
+  }
+
+  /** Returns whether the change is news: a heartbeat that resets a timer is that only once. */
+  #addChange(turn: Turn, change: TimerChange): boolean {
+    turn.timers.push(change);
+    const changes = this.#lastChanges.get(turn.peer) ?? new Map<string, TimerChange>();
+    const key = `${keyOf(turn.cause)} ${change.name}`;
+    const last = changes.get(key);
+    this.#lastChanges.set(turn.peer, changes.set(key, change));
+    if (last?.kind !== change.kind) return true;
+    if (last.kind === 'cancelled' || change.kind === 'cancelled') return false;
+    return (
+      Math.max(last.delayMs, change.delayMs) >
+      DELAY_FACTOR_MAX * Math.min(last.delayMs, change.delayMs)
+    );
   }
 
   #isNews(peer: PeerId, key: string, value: string): boolean {

@@ -138,6 +138,10 @@ const programEvents = [
   v.object({ ...peerEventFields, kind: kind('names'), leader: v.nullable(number) }),
   /** It shows a text with its final number. */
   v.object({ ...peerEventFields, kind: kind('delivers'), seq: number, text }),
+  /** It sets a timer, which replaces a waiting one of that name. */
+  v.object({ ...peerEventFields, kind: kind('sets-timer'), timer: text, due: number }),
+  /** It cancels a waiting timer. */
+  v.object({ ...peerEventFields, kind: kind('cancels-timer'), timer: text }),
   /** One of its timers fires. */
   v.object({ ...peerEventFields, kind: kind('wakes'), timer: text }),
   /** It stores these keys and values, as JSON. */
@@ -146,11 +150,39 @@ const programEvents = [
   v.object({ ...peerEventFields, kind: kind('prints'), text }),
 ] as const;
 
+const delivery = v.object({ at: number, peer: number, seq: number, text });
+
+/** Why the judge fails a run, as data that a view can word in any language. */
+const failureFacts = v.variant('kind', [
+  v.object({ kind: kind('two-texts', 'two-numbers'), delivery, earlier: delivery }),
+  v.object({ kind: kind('unwritten'), delivery }),
+  v.object({ kind: kind('out-of-turn'), delivery, due: number, isFirst: v.boolean() }),
+  v.object({
+    kind: kind('wrong-leader'),
+    peer: number,
+    named: v.nullable(number),
+    namedAt: number,
+    highest: number,
+    calmSince: number,
+  }),
+  v.object({ kind: kind('lost'), write: v.object({ at: number, peer: number, text }) }),
+  /** The program has not kept to the lines. `deed` is the judge's diagnosis, in English; `event` is JSON. */
+  v.object({ kind: kind('misbehaviour'), how: text, peer: number, event: text, deed: text }),
+]);
+
 export const traceEvent = v.variant('kind', [
   ...peerEvents,
   ...programEvents,
   /** The judge fails the run at this moment. `rule` is null if the program has not kept to the lines. */
-  v.object({ at: number, kind: kind('fails'), rule: v.nullable(number), peers: numbers, text }),
+  v.object({
+    at: number,
+    kind: kind('fails'),
+    rule: v.nullable(number),
+    peers: numbers,
+    text,
+    /** A saved recording may lack them. Then it has only the timers that fire. */
+    facts: v.exactOptional(failureFacts),
+  }),
   /** The activity of an untraced peer, as a traced peer infers it. */
   v.object({
     ...peerEventFields,

@@ -29,6 +29,7 @@ import { type NarrativeItem, Narrator } from './narrative.ts';
 import type { OrderViolation } from './order-checker.ts';
 import { type PeerSnapshot, EMPTY_PEER_SNAPSHOT, snapshotChanges } from './peer-snapshot.ts';
 import { type Turn, PeriodDetector, isProgramEvent } from './program.ts';
+import type { WaitingTimer } from './timers.ts';
 
 export type { TracedFrame, Lane } from './diagram.ts';
 
@@ -44,6 +45,9 @@ interface MutableLane extends Lane {
   readonly healthSamples: HealthSample[];
   readonly deliveries: TracedDelivery[];
 }
+
+/** Routine is shown too for this long before the judge's failure, in milliseconds. */
+const UNFOLDED_MS = 1_000;
 
 export class TraceTimeline implements DiagramData {
   readonly #narrator = new Narrator(this);
@@ -111,6 +115,7 @@ export class TraceTimeline implements DiagramData {
         break;
       case 'fails':
         this.failure ??= event;
+        this.#unfoldFrames();
         break;
       default:
         this.#applyOfPeer(event, before ?? EMPTY_PEER_SNAPSHOT);
@@ -138,6 +143,16 @@ export class TraceTimeline implements DiagramData {
     if (failure !== null || violation === null) return failure;
     const { at, peer } = violation.delivery;
     return { at, peers: 'earlier' in violation ? [peer, violation.earlier.peer] : [peer] };
+  }
+
+  /** From this time on, no turn or frame is left out as routine; Infinity without a failure. */
+  get unfoldedFrom(): number {
+    return this.failure === null ? Infinity : this.failure.at - UNFOLDED_MS;
+  }
+
+  /** A program's timers that wait at the end of the trace. */
+  waitingTimers(peer: PeerId): readonly WaitingTimer[] {
+    return this.#narrator.turns.timers.waitingAt(peer);
   }
 
   lane(id: PeerId): Lane | undefined {
@@ -183,6 +198,11 @@ export class TraceTimeline implements DiagramData {
     const turn = this.turns.at(-1);
     if (turn?.isQuiet === false && turn.cause.kind === 'message')
       (turn.cause.frame as MutableFrame).isQuiet = false;
+  }
+
+  #unfoldFrames(): void {
+    for (const frame of this.#frames.values())
+      if ((frame.end?.at ?? Infinity) >= this.unfoldedFrom) frame.isQuiet = false;
   }
 
   #addLane({ kind, peer, name, key }: Extract<TraceEvent, { kind: 'begins' | 'seems' }>): void {
@@ -236,7 +256,8 @@ export class TraceTimeline implements DiagramData {
 
   /** Whether a frame carries no new information for its receiver. */
   #isQuiet(at: number, from: PeerId, to: PeerId, content: FrameContent): boolean {
-    if (content.kind === 'foreign') return this.#periods.track({ at, from, to }, content);
+    if (content.kind === 'foreign')
+      return this.#periods.track({ at, from, to }, content) && at < this.unfoldedFrom;
     const direction = `${from} ${to}`;
     const lastSent = this.#alreadySent.get(direction) ?? new Map<string, number>();
     this.#alreadySent.set(direction, lastSent);

@@ -2,6 +2,9 @@
 import { grammarOf } from '../../shared/i18n/grammar.ts';
 import type { OrderViolation } from '../../shared/trace/order-checker.ts';
 import type { Turn } from '../../shared/trace/program.ts';
+import type { Routine } from '../../shared/trace/routine.ts';
+import type { TimerChange } from '../../shared/trace/timers.ts';
+import { seconds, tellFailure } from './failure-de.ts';
 import type { ProgramTexts } from './program-en.ts';
 import { type NameOf, receiversByType, typeOf } from './program-parts.ts';
 
@@ -20,7 +23,7 @@ function tellCause({ cause, peer }: Turn, nameOf: NameOf): string {
     case 'timer':
       return `Bei ${name} läuft der Timer „${cause.name}“ ab.`;
     case 'message':
-      return `${name} bekommt ${typeOf(cause.frame) || `eine ${UNTYPED}`} von ${nameOf(cause.frame.from)}.`;
+      return `${name} bekommt ${typeOf(cause.frame) || `eine ${UNTYPED}`} von ${cause.frame.from === peer ? 'sich selbst' : nameOf(cause.frame.from)}.`;
   }
 }
 
@@ -33,7 +36,9 @@ function tellTurn(turn: Turn, nameOf: NameOf): string {
   if (delivered.length > 0)
     deeds.push(`stellt ${and(delivered.map(({ seq, text }) => `#${seq} „${text}“`))} zu`);
   for (const [type, receivers] of receiversByType(turn))
-    deeds.push(`sendet ${type || `eine ${UNTYPED}`} an ${and(receivers.map(nameOf))}`);
+    deeds.push(
+      `sendet ${type || `eine ${UNTYPED}`} an ${and(receivers.map((id) => (id === peer ? 'sich selbst' : nameOf(id))))}`,
+    );
   const cause = tellCause(turn, nameOf);
   return deeds.length === 0 ? cause : `${cause} ${nameOf(peer)} ${and(deeds)}.`;
 }
@@ -47,10 +52,31 @@ function tellViolation(violation: OrderViolation, nameOf: NameOf): string {
   return `${has}, aber ${nameOf(earlier.peer)} hat „${earlier.text}“ als Nummer ${earlier.seq}.`;
 }
 
+function timerChange(change: TimerChange): string {
+  if (change.kind === 'cancelled') return `löscht Timer ${change.name}`;
+  return `stellt Timer ${change.name}${change.kind === 'set' ? '' : ' neu'}: ${change.delayMs} ms`;
+}
+
+function fold(ms: number, { debuggingLines, fired, messages, timerChanges }: Routine): string[] {
+  const parts = [
+    ...[...messages].map(([type, count]) => `${count} × ${type || UNTYPED}`),
+    ...(debuggingLines > 0
+      ? [`${debuggingLines} Debug-${debuggingLines === 1 ? 'Zeile' : 'Zeilen'}`]
+      : []),
+    ...[...fired].map(([name, count]) => `${count} × Timer ${name} läuft ab`),
+    ...(timerChanges > 0
+      ? [`${timerChanges} Timer-${timerChanges === 1 ? 'Änderung' : 'Änderungen'}`]
+      : []),
+  ];
+  const time = `${(ms / 1_000).toFixed(1).replace('.', ',')} s`;
+  return parts.length === 0 ? [`${time} vergehen`] : [`${time} mit Wiederholungen`, ...parts];
+}
+
 export const programGerman: ProgramTexts = {
   untyped: UNTYPED,
   tellTurn,
   tellViolation,
+  tellFailure,
   failed: (rule) =>
     rule === null ? 'Das Programm lässt sich nicht prüfen' : `Regel ${rule} ist verletzt`,
   rules: {
@@ -69,8 +95,14 @@ export const programGerman: ProgramTexts = {
   periodic: 'periodisch',
   periodicHint: 'Dieselbe Nachricht auf demselben Weg, in regelmäßigen Abständen',
   typeHint: (type) => `Nachrichten vom Typ ${type}`,
-  quiet: (ms) => `${(ms / 1_000).toFixed(1).replace('.', ',')} s ohne Neues`,
-  timer: (name) => `Timer ${name}`,
+  fold,
+  timer: (name) => `Timer ${name} läuft ab`,
+  timerChange,
+  waitingTimers: 'Timer, die in diesem Moment warten',
+  waitingTimer: ({ due, name, setAt }) =>
+    `„${name}“, gestellt bei ${seconds(setAt)}, fällig bei ${seconds(due)}`,
+  noTimer: 'keiner',
+  moreLines: (count) => `und ${count} mehr`,
   stores: 'speichert',
   disks: 'Speicher',
   emptyDisk: 'Nichts ist gespeichert.',

@@ -1,9 +1,13 @@
 /** English texts about a program that the judge runs, and about a broken order. `program-de.ts` has the same keys. */
 import { grammarOf } from '../../shared/i18n/grammar.ts';
 import { RULES } from '../../shared/judge/failure.ts';
+import { counted, seconds } from '../../shared/judge/wording.ts';
+import type { TracedFailure } from '../../shared/trace/events.ts';
 import type { OrderViolation } from '../../shared/trace/order-checker.ts';
 import type { Turn } from '../../shared/trace/program.ts';
-import { type NameOf, receiversByType, typeOf } from './program-parts.ts';
+import type { Routine } from '../../shared/trace/routine.ts';
+import type { TimerChange, WaitingTimer } from '../../shared/trace/timers.ts';
+import { type FailureText, type NameOf, receiversByType, typeOf } from './program-parts.ts';
 
 const { and } = grammarOf('en-GB');
 const UNTYPED = 'message';
@@ -20,7 +24,7 @@ function tellCause({ cause, peer }: Turn, nameOf: NameOf): string {
     case 'timer':
       return `${name}’s timer “${cause.name}” fires.`;
     case 'message':
-      return `${name} gets ${typeOf(cause.frame) || `a ${UNTYPED}`} from ${nameOf(cause.frame.from)}.`;
+      return `${name} gets ${typeOf(cause.frame) || `a ${UNTYPED}`} from ${cause.frame.from === peer ? 'itself' : nameOf(cause.frame.from)}.`;
   }
 }
 
@@ -33,7 +37,9 @@ function tellTurn(turn: Turn, nameOf: NameOf): string {
   if (delivered.length > 0)
     deeds.push(`delivers ${and(delivered.map(({ seq, text }) => `#${seq} “${text}”`))}`);
   for (const [type, receivers] of receiversByType(turn))
-    deeds.push(`sends ${type || `a ${UNTYPED}`} to ${and(receivers.map(nameOf))}`);
+    deeds.push(
+      `sends ${type || `a ${UNTYPED}`} to ${and(receivers.map((id) => (id === peer ? 'itself' : nameOf(id))))}`,
+    );
   const cause = tellCause(turn, nameOf);
   return deeds.length === 0 ? cause : `${cause} ${nameOf(peer)} ${and(deeds)}.`;
 }
@@ -47,10 +53,29 @@ function tellViolation(violation: OrderViolation, nameOf: NameOf): string {
   return `${has}, but ${nameOf(earlier.peer)} has “${earlier.text}” as number ${earlier.seq}.`;
 }
 
+function timerChange(change: TimerChange): string {
+  if (change.kind === 'cancelled') return `cancels timer ${change.name}`;
+  return `${change.kind === 'set' ? 'sets' : 'resets'} timer ${change.name}: ${change.delayMs} ms`;
+}
+
+/** The parts of a fold's label. */
+function fold(ms: number, { debuggingLines, fired, messages, timerChanges }: Routine): string[] {
+  const parts = [
+    ...[...messages].map(([type, count]) => `${count} × ${type || UNTYPED}`),
+    ...(debuggingLines > 0 ? [counted(debuggingLines, 'debugging line')] : []),
+    ...[...fired].map(([name, count]) => `${count} × timer ${name} fires`),
+    ...(timerChanges > 0 ? [counted(timerChanges, 'timer change')] : []),
+  ];
+  const time = `${(ms / 1_000).toFixed(1)} s`;
+  return parts.length === 0 ? [`${time} pass`] : [`${time} of repetitions`, ...parts];
+}
+
 export const programEnglish = {
   untyped: UNTYPED,
   tellTurn,
   tellViolation,
+  /** Null if the judge's own text is to be shown. */
+  tellFailure: (_failure: TracedFailure): FailureText | null => null,
   failed: (rule: number | null): string =>
     rule === null ? 'The judge can’t use the program' : `Rule ${rule} is broken`,
   rules: RULES as Readonly<Record<number, string>>,
@@ -64,8 +89,14 @@ export const programEnglish = {
   periodic: 'periodic',
   periodicHint: 'The same message on the same link, at regular intervals',
   typeHint: (type: string) => `Messages of the type ${type}`,
-  quiet: (ms: number): string => `${(ms / 1_000).toFixed(1)} s with nothing new`,
-  timer: (name: string) => `timer ${name}`,
+  fold,
+  timer: (name: string) => `timer ${name} fires`,
+  timerChange,
+  waitingTimers: 'Timers that wait at that moment',
+  waitingTimer: ({ due, name, setAt }: WaitingTimer): string =>
+    `“${name}”, set at ${seconds(setAt)}, due at ${seconds(due)}`,
+  noTimer: 'none',
+  moreLines: (count: number) => `and ${count} more`,
   stores: 'stores',
   disks: 'Disks',
   emptyDisk: 'Nothing is stored.',

@@ -6,6 +6,13 @@ import type { TracedFrame } from '../../shared/trace/timeline.ts';
 /** Maps a peer id to its display name. */
 export type NameOf = (id: number) => string;
 
+/** A failure in the page's language. */
+export interface FailureText {
+  readonly sentence: string;
+  /** The judge's diagnosis of a program that has not kept to the lines. It is English. */
+  readonly diagnosis?: string;
+}
+
 /** Empty if the message has no type. */
 export function typeOf({ content }: TracedFrame): string {
   return content.kind === 'foreign' ? content.type : '';

@@ -76,7 +76,7 @@ export function PhonePage(props: Pick<PaneProps, 'actions' | 'diagramOptions'>) 
           {isRecorded && <RecordingCard />}
           {!isRecorded && (run.lesson === null ? <FreePlayCard /> : <LessonCard />)}
         </Tabs.Panel>
-        <Tabs.Panel className="phone-part" value="diagram">
+        <Tabs.Panel className="phone-part phone-diagram" value="diagram" data-fault={hasFault}>
           {isRecorded && timeline.isProgram && (
             <DiagramBar timeline={timeline} diagramOptions={diagramOptions} />
           )}

@@ -14,6 +14,8 @@ export interface ArrowProps extends ArrowSegment {
   readonly labelAt: number;
   /** The label would cover another, so it shows only while the arrow is pointed at or picked. */
   readonly isCrowded?: boolean;
+  /** For a message to oneself: how far its loop reaches to the right, in pixels; negative to the left. */
+  readonly loop?: number;
   readonly onPick: (number: number) => void;
   /** Called when the user drags the arrow away. */
   readonly onDrag: (number: number) => void;
@@ -28,15 +30,25 @@ export const Arrow = memo(function Arrow(props: ArrowProps) {
     () => onPick(number),
     () => onDrag(number),
   );
-  const line = { x1, y1, x2, y2 };
+  const { loop = 0 } = props;
+  // A cubic curve reaches three quarters of the way to its control points.
+  const control = x1 + loop / 0.75;
+  const d =
+    loop === 0
+      ? `M${x1} ${y1}L${x2} ${y2}`
+      : `M${x1} ${y1}C${control} ${y1} ${control} ${y2} ${x2} ${y2}`;
+  const [x, y] = [x1 + labelAt * (x2 - x1), y1 + labelAt * (y2 - y1)];
   const angle = (Math.atan((y2 - y1) / (x2 - x1)) * 180) / Math.PI;
-  const middle = `translate(${x1 + labelAt * (x2 - x1)} ${y1 + labelAt * (y2 - y1) - 6})`;
+  const place =
+    loop === 0
+      ? `translate(${x} ${y - 6}) rotate(${angle})`
+      : `translate(${x + loop * 1.1} ${y + 4})`;
   return (
     <g className="arrow" data-topic={topic} data-fate={fate} data-picked={isPicked} {...drag}>
-      <line className="arrow-reach" {...line} />
-      <line
+      <path className="arrow-reach" d={d} />
+      <path
         className="arrow-line"
-        {...line}
+        d={d}
         markerEnd={fate === 'arrived' ? `url(#head-${topic})` : undefined}
       />
       {fate === 'under-way' && <circle className="arrow-tip" cx={x2} cy={y2} r="4" />}
@@ -47,7 +59,8 @@ export const Arrow = memo(function Arrow(props: ArrowProps) {
         <text
           className="arrow-words"
           data-crowded={props.isCrowded}
-          transform={`${middle} rotate(${angle})`}
+          textAnchor={loop === 0 ? 'middle' : loop < 0 ? 'end' : 'start'}
+          transform={place}
         >
           {words}
         </text>

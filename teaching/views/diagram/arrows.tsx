@@ -2,18 +2,27 @@
 import type { TracedFrame } from '../../../shared/trace/timeline.ts';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
 import { texts } from '../../i18n/index.ts';
-import { Arrow } from './arrow.tsx';
+import { Arrow, type ArrowProps } from './arrow.tsx';
 import { isFrameShown } from './filter.ts';
 import { frameColourOf, isBroadcastFrame } from './frame-style.ts';
 import { FRAME_LATENCY_MAX_MS, type DiagramContext } from './scene.ts';
-import type { ArrowSegment } from './label-layout.ts';
+import { type ArrowSegment, LIFT } from './label-layout.ts';
 
 /** Gap between a lane and an arrow's end, in pixels. */
 const GAP = 9;
+/** How far the loop of a message to oneself reaches from its lane, in pixels. */
+const LOOP = 28;
 
-export function Arrows({ scene }: { readonly scene: DiagramContext }) {
+/** `obstacles` are the middle lines of other texts, which no label covers. */
+export function Arrows({
+  obstacles,
+  scene,
+}: {
+  readonly scene: DiagramContext;
+  readonly obstacles: readonly ArrowSegment[];
+}) {
   const { timeline, since, labels, axis, filter, laneWidth, window } = scene;
-  labels.begin(axis, laneWidth);
+  labels.begin(axis, laneWidth, obstacles);
   return timeline
     .framesSent(Math.max(since, window.from - FRAME_LATENCY_MAX_MS), window.to)
     .filter((frame) => isFrameShown(frame, filter) && (frame.end?.at ?? Infinity) >= window.from)
@@ -40,8 +49,9 @@ function arrowOf(frame: TracedFrame, scene: DiagramContext) {
   return (
     <Arrow
       key={number}
-      {...line}
-      {...labelOf(frame, scene, line, Math.abs(fullLength))}
+      {...(from === to
+        ? loopOf(frame, scene, line)
+        : { ...line, ...labelOf(frame, scene, line, Math.abs(fullLength)) })}
       number={number}
       topic={frameColourOf(content, scene.timeline)}
       fate={end?.fate ?? 'under-way'}
@@ -50,6 +60,26 @@ function arrowOf(frame: TracedFrame, scene: DiagramContext) {
       onDrag={onDrag}
     />
   );
+}
+
+/** A message to oneself is a loop, to the left unless that side has no room, with its label beside it. */
+function loopOf(
+  { content, number }: TracedFrame,
+  { characterWidth, labels, left, timeline, width, zoom }: DiagramContext,
+  { x1: x, y1, y2 }: ArrowSegment,
+): ArrowSegment & Pick<ArrowProps, 'loop' | 'words' | 'labelAt' | 'isCrowded'> {
+  const text = texts.frameLabel(content, timeline.nameOf);
+  const reach = GAP + LOOP;
+  const [roomLeft, roomRight] = [x - reach - left, width - x - reach];
+  const side = roomLeft >= Math.min(text.length * characterWidth, roomRight) ? -1 : 1;
+  const length = Math.floor((side < 0 ? roomLeft : roomRight) / characterWidth);
+  const words = zoom < 1 ? '' : truncateWithEllipsis(text, length);
+  const halfWidth = (words.length * characterWidth) / 2;
+  const y = (y1 + y2) / 2 + LIFT;
+  const beside = { x1: x + side * reach, y1: y, x2: x + side * (reach + 2 * halfWidth), y2: y };
+  const isCrowded = labels.placeOf(number, beside, halfWidth, [0.5, 0.5]) === null;
+  const end = x + side * GAP;
+  return { x1: end, y1, x2: end, y2, loop: side * LOOP, words, labelAt: 0.5, isCrowded };
 }
 
 /** The fraction of its path that a frame has travelled. */
@@ -80,7 +110,9 @@ function labelOf(
   const edge = (halfWidth + 8) / fullLength;
   const middle = Math.min(0.5, laneWidth / 2 / fullLength);
   const atEnd = isBroadcastFrame(content);
-  const bounds = atEnd ? ([1 - middle, 1 - edge] as const) : ([middle, edge] as const);
+  const usual = atEnd ? ([1 - middle, 1 - edge] as const) : ([middle, edge] as const);
+  // A program's markers take much of the room, so its labels may stand anywhere.
+  const bounds = content.kind === 'foreign' ? ([1 - edge, edge] as const) : usual;
   // A frame in flight is labelled at the position that it will have after delivery.
   const drawn = Math.abs(line.x2 - line.x1) || 1;
   const arrived = { ...line, x2: line.x1 + Math.sign(line.x2 - line.x1) * fullLength };

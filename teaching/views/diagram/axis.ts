@@ -2,19 +2,17 @@
  * The diagram's non-linear time axis. Events are spaced far enough apart to read, long idle periods are compressed, and
  * time is linear in between. The axis grows with the timeline.
  */
-import {
-  type TraceTimeline,
-  partitionPoint,
-  turnsBetween,
-} from '../../../shared/trace/timeline.ts';
+import { type TraceTimeline, partitionPoint } from '../../../shared/trace/timeline.ts';
+import { rowCountAt } from '../program/marker-rows.ts';
 
 const PX_PER_MS = 0.9;
 const GAP_MIN = 15;
 const GAP_MAX = 46;
 
-/** The height of a program's debugging line, in pixels, and how many stand below one marker. */
-export const PRINT_LINE = 14;
-export const PRINT_LINES_MAX = 3;
+/** The height of a row of text, in pixels. */
+const ROW_HEIGHT = { usual: 14, phone: 17 } as const;
+/** Vertical scale factor for the phone's larger font. */
+const PHONE_ZOOM = 1.6;
 
 /** Zoom factors. Below 1 there is no room for labels. */
 export const ZOOMS: readonly number[] = [0.25, 0.5, 1, 2, 4];
@@ -26,12 +24,23 @@ export interface AxisFold {
   readonly y: number;
 }
 
+interface AxisOptions {
+  readonly withHeartbeats: boolean;
+  readonly zoom: number;
+  readonly isPhone: boolean;
+  /** No fold begins from this time on. */
+  readonly unfoldedFrom: number;
+}
+
 export class TimeAxis {
   readonly since: number;
+  /** 0 if the zoom leaves no room for a program's texts. */
+  readonly rowHeight: number;
   readonly folds: readonly AxisFold[] = [];
   readonly #moments: readonly number[];
-  /** The pixels that debugging lines take below a moment. */
-  readonly #roomAt: (at: number) => number;
+  /** The pixels that a program's texts take below a moment. */
+  readonly roomAt: (at: number) => number;
+  readonly #unfoldedFrom: number;
   readonly #gapMin: number;
   readonly #gapMax: number;
   readonly #pxPerMs: number;
@@ -40,14 +49,17 @@ export class TimeAxis {
   #seen = 0;
 
   /** With heartbeats shown, events are dense, so they get less space each. */
-  constructor(timeline: TraceTimeline, since: number, withHeartbeats: boolean, zoom: number) {
-    this.#moments = withHeartbeats ? timeline.frameTimes : timeline.moments;
-    this.#roomAt = (at) => {
-      const turns = turnsBetween(timeline, at, at).filter(
-        (turn) => withHeartbeats || !turn.isQuiet,
-      );
-      const lines = turns.reduce((sum, { prints }) => sum + prints.length, 0);
-      return zoom < 1 ? 0 : PRINT_LINE * Math.min(lines, PRINT_LINES_MAX);
+  constructor(timeline: TraceTimeline, since: number, options: AxisOptions) {
+    const { isPhone, withHeartbeats } = options;
+    const zoom = options.zoom * (isPhone ? PHONE_ZOOM : 1);
+    this.#moments = withHeartbeats ? timeline.frameTimes : momentsOf(timeline);
+    this.#unfoldedFrom = options.unfoldedFrom;
+    this.rowHeight = options.zoom < 1 ? 0 : ROW_HEIGHT[isPhone ? 'phone' : 'usual'];
+    this.roomAt = (at) => {
+      const rows = rowCountAt(timeline, at, withHeartbeats);
+      return rows === 0
+        ? 0
+        : (rows - 1) * this.rowHeight + Math.max(0, this.rowHeight - this.#gapMin);
     };
     this.#gapMin = zoom * (withHeartbeats ? GAP_MIN / 3 : GAP_MIN);
     this.#gapMax = zoom * GAP_MAX;
@@ -63,9 +75,9 @@ export class TimeAxis {
       const at = moments[this.#seen] as number;
       const last = this.#times.at(-1) as number;
       if (at <= last) continue;
-      const y = (this.#places.at(-1) as number) + this.#roomAt(last);
+      const y = (this.#places.at(-1) as number) + this.roomAt(last);
       const gap = Math.min(this.#gapMax, Math.max(this.#gapMin, (at - last) * this.#pxPerMs));
-      if (gap === this.#gapMax) {
+      if (gap === this.#gapMax && last < this.#unfoldedFrom) {
         (this.folds as AxisFold[]).push({ from: last, to: at, y: y + gap / 2 });
       }
       this.#times.push(at);
@@ -93,4 +105,14 @@ export class TimeAxis {
     const next = partitionPoint(this.#places, (place) => place > y);
     return this.#times[next - 1] ?? this.since;
   }
+}
+
+/** The notable moments. A failed run is complete, so it also gets all others near the failure, and each arrow's start. */
+function momentsOf(timeline: TraceTimeline): readonly number[] {
+  const { failure, frames, frameTimes, moments, unfoldedFrom } = timeline;
+  if (failure === null) return moments;
+  const starts = frames.filter(({ isQuiet }) => !isQuiet).map(({ sentAt }) => sentAt);
+  return [...moments, ...starts, ...frameTimes.filter((at) => at >= unfoldedFrom)].sort(
+    (a, b) => a - b,
+  );
 }

@@ -1,4 +1,4 @@
-/** Markers on the lanes for a peer's local events. */
+/** Markers on the lanes for a Lockstep peer's local events. */
 import { partitionPoint } from '../../../shared/trace/timeline.ts';
 import type { NarrativeItem } from '../../../shared/trace/narrative.ts';
 import { truncateWithEllipsis } from '../../../shared/markup/truncate.ts';
@@ -11,9 +11,10 @@ const BOLD = 1.13;
 const BESIDE = 60;
 
 export function LaneMarkers({ scene }: { readonly scene: DiagramContext }) {
-  const { characterWidth, timeline, right, xOf, yOf, since, laneWidth, zoom, window } = scene;
+  const { axis, characterWidth, timeline, right, xOf, yOf, since, laneWidth, zoom, window } = scene;
   const { narrative, lanes } = timeline;
   const marks = [];
+  const placed: LabelBox[] = [];
   const first = partitionPoint(narrative, (item) => item.at >= Math.max(window.from, since));
   for (let i = first; i < narrative.length; i++) {
     const item = narrative[i] as NarrativeItem;
@@ -25,6 +26,11 @@ export function LaneMarkers({ scene }: { readonly scene: DiagramContext }) {
     const isOutside = mark.peer === lanes[0]?.id && x > BESIDE;
     const isLeft = isOutside || right - x < BESIDE;
     const space = isOutside ? x - 16 : laneWidth - 20;
+    const text = truncateWithEllipsis(mark.text, Math.floor(space / (characterWidth * BOLD)));
+    const reach = 13 + text.length * characterWidth * BOLD;
+    const box = { from: isLeft ? x - reach : x, to: isLeft ? x : x + reach, y: yOf(item.at) };
+    const y = freeY(box, placed, axis.rowHeight);
+    placed.push({ ...box, y });
     marks.push(
       <g
         key={i}
@@ -34,14 +40,26 @@ export function LaneMarkers({ scene }: { readonly scene: DiagramContext }) {
       >
         {mark.kind === 'ended' ? <path d="M-7-7L7 7M7-7L-7 7" /> : <circle r="5" />}
         {zoom >= 0.5 && (
-          <text x={isLeft ? -13 : 13} y="4" textAnchor={isLeft ? 'end' : 'start'}>
-            {truncateWithEllipsis(mark.text, Math.floor(space / (characterWidth * BOLD)))}
+          <text x={isLeft ? -13 : 13} y={4 + y - box.y} textAnchor={isLeft ? 'end' : 'start'}>
+            {text}
           </text>
         )}
       </g>,
     );
   }
   return marks;
+}
+
+interface LabelBox {
+  readonly from: number;
+  readonly to: number;
+  readonly y: number;
+}
+
+/** A label moves below the earlier ones that it would cover. */
+function freeY({ from, to, y }: LabelBox, earlier: readonly LabelBox[], rowHeight: number): number {
+  const covered = earlier.filter((other) => other.from < to && from < other.to);
+  return covered.reduce((free, other) => Math.max(free, other.y + rowHeight), y);
 }
 
 interface Mark {

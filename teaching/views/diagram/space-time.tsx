@@ -4,16 +4,18 @@
  */
 import './space-time.css';
 import { type ReactNode, useLayoutEffect, useMemo, useRef, useState } from 'react';
-import { type Lane, partitionPoint } from '../../../shared/trace/timeline.ts';
+import type { Lane, TraceTimeline } from '../../../shared/trace/timeline.ts';
 import { texts } from '../../i18n/index.ts';
 import { Arrows } from './arrows.tsx';
 import { TimeAxis } from './axis.ts';
 import { showsHeartbeats } from './filter.ts';
+import { type LabelledFold, labelFolds } from './fold-labels.ts';
 import { FRAME_CATEGORIES, TYPE_COLOURS } from './frame-style.ts';
-import { LabelLayout } from './label-layout.ts';
+import { type ArrowSegment, LabelLayout } from './label-layout.ts';
 import { LaneLine } from './lane-line.tsx';
 import { LaneMarkers } from './markers.tsx';
 import { FRAME_LATENCY_MAX_MS, type DiagramContext, type DiagramProps } from './scene.ts';
+import { placeMarkers } from '../program/marker-layout.ts';
 import { TurnMarkers } from '../program/turn-markers.tsx';
 import { rovingFocus } from '../roving-focus.ts';
 import { useSize } from '../use-size.ts';
@@ -30,8 +32,6 @@ const GUTTER = 60;
 const LANE = 130;
 /** The outer lanes' distance from the edge on a phone, which has no gutter. */
 const PHONE_EDGE = 36;
-/** Vertical scale factor for the phone's larger font. */
-const PHONE_ZOOM = 1.6;
 /** Approximate character width, in pixels. */
 const CHARACTER_WIDTH = { usual: 6.2, phone: 7.2 } as const;
 
@@ -46,13 +46,14 @@ export function SpaceTimeDiagram(props: Props) {
   const { width, height } = useSize(scroller);
   const [top, setTop] = useState(0);
   const withHeartbeats = showsHeartbeats(filter);
+  const { lanes, unfoldedFrom } = timeline;
+  // A recording that is read in slices gets its failure late, and that unfolds what came before.
   const axis = useMemo(
-    () => new TimeAxis(timeline, since, withHeartbeats, isPhone ? zoom * PHONE_ZOOM : zoom),
-    [isPhone, timeline, since, withHeartbeats, zoom],
+    () => new TimeAxis(timeline, since, { isPhone, unfoldedFrom, withHeartbeats, zoom }),
+    [isPhone, timeline, since, unfoldedFrom, withHeartbeats, zoom],
   );
   axis.grow();
   const [labels] = useState(() => new LabelLayout());
-  const { lanes } = timeline;
   const xs = isPhone
     ? spacedEvenly(lanes.length, width, PHONE_EDGE, PHONE_EDGE)
     : lanePositions(lanes.length, width);
@@ -75,14 +76,14 @@ export function SpaceTimeDiagram(props: Props) {
     yOf: (at) => TOP + axis.yOf(at),
   };
   const { now, laneWidth } = scene;
-  const fault = timeline.fault !== null && timeline.fault.at <= at ? timeline.fault : null;
-  const involved = fault?.peers ?? [];
+  const bottom = now + BELOW + axis.roomAt(at);
+  const involved = faultAt(props)?.peers ?? [];
 
   // Scrolls to keep the playhead visible.
   useLayoutEffect(() => {
     const element = scroller.current;
-    if (element !== null) element.scrollTop = now + BELOW - element.clientHeight;
-  }, [now, height]);
+    if (element !== null) element.scrollTop = bottom - element.clientHeight;
+  }, [bottom, height]);
 
   return (
     <section className="diagram" aria-label={texts.diagram}>
@@ -111,34 +112,57 @@ export function SpaceTimeDiagram(props: Props) {
         tabIndex={0}
         onScroll={(event) => setTop(event.currentTarget.scrollTop)}
       >
-        <svg className="drawing" width={width} height={Math.max(height, now + BELOW)} aria-hidden>
-          <ArrowHeads />
-          {fault !== null && (
-            <line
-              className="fault-band"
-              x1={scene.left}
-              x2={scene.right}
-              y1={scene.yOf(fault.at)}
-              y2={scene.yOf(fault.at)}
-            />
-          )}
-          {lanes.map((lane) => (
-            <LaneLine key={lane.id} scene={scene} lane={lane} />
-          ))}
-          {fault !== null && <FaultMarker scene={scene} {...fault} />}
-          <Folds scene={scene} />
-          <Arrows scene={scene} />
-          <LaneMarkers scene={scene} />
-          <line className="now" x1={scene.left} x2={scene.right} y1={now} y2={now} />
-          <TurnMarkers scene={scene} />
-          {/* Without a gutter, the line runs from edge to edge, so its time stands below it. */}
-          <text className="now-word" x={8} y={now + (isPhone ? 18 : 4)}>
-            {texts.seconds(at - since)}
-          </text>
-        </svg>
+        <Drawing scene={scene} height={Math.max(height, bottom)} isPhone={isPhone} />
         {(timeline.moments.at(-1) ?? 0) < since && <Legend />}
       </div>
     </section>
+  );
+}
+
+/** The run's fault, once the playhead has reached it. */
+function faultAt({ at, timeline: { fault } }: DiagramProps): TraceTimeline['fault'] {
+  return fault !== null && fault.at <= at ? fault : null;
+}
+
+function Drawing(props: {
+  readonly scene: DiagramContext;
+  readonly height: number;
+  readonly isPhone: boolean;
+}) {
+  const { height, isPhone, scene } = props;
+  const { at, axis, now, since, timeline, width } = scene;
+  const fault = faultAt(scene);
+  const folds = labelFolds(scene, TOP, isPhone);
+  const markers = placeMarkers(scene);
+  const obstacles = timeline.isProgram
+    ? [...folds, ...markers].flatMap(({ labels }): readonly ArrowSegment[] => labels)
+    : [];
+  return (
+    <svg className="drawing" width={width} height={height} aria-hidden>
+      <ArrowHeads />
+      {fault !== null && (
+        <line
+          className="fault-band"
+          x1={scene.left}
+          x2={scene.right}
+          y1={scene.yOf(fault.at)}
+          y2={scene.yOf(fault.at)}
+        />
+      )}
+      {timeline.lanes.map((lane) => (
+        <LaneLine key={lane.id} scene={scene} lane={lane} />
+      ))}
+      {fault !== null && <FaultMarker scene={scene} {...fault} />}
+      <Folds scene={scene} folds={folds} />
+      <Arrows scene={scene} obstacles={obstacles} />
+      {!timeline.isProgram && <LaneMarkers scene={scene} />}
+      <line className="now" x1={scene.left} x2={scene.right} y1={now} y2={now} />
+      <TurnMarkers scene={scene} markers={markers} />
+      {/* Without a gutter, the line runs from edge to edge, so its time stands below it. */}
+      <text className="now-word" x={8} y={now + (isPhone ? 24 + axis.roomAt(at) : 4)}>
+        {texts.seconds(at - since)}
+      </text>
+    </svg>
   );
 }
 
@@ -214,23 +238,18 @@ function ArrowHeads() {
   );
 }
 
-/** Marks each compressed idle period with its duration. */
-function Folds({ scene }: { readonly scene: DiagramContext }) {
-  const { axis, filter, left, right, timeline, window, zoom } = scene;
-  // When zoomed out there is no room for labels.
-  const withLabels = zoom >= 1;
-  const first = partitionPoint(axis.folds, (fold) => fold.to >= window.from);
-  const last = partitionPoint(axis.folds, (fold) => fold.to > window.to);
-  return axis.folds.slice(first, last).map((fold) => (
-    <g key={fold.from} className="fold">
-      <line x1={left} x2={right} y1={TOP + fold.y} y2={TOP + fold.y} />
-      {withLabels && (
-        <text x={(left + right) / 2} y={TOP + fold.y + 4}>
-          {timeline.isProgram
-            ? texts.program.quiet(fold.to - fold.from)
-            : texts.quiet(fold.to - fold.from, showsHeartbeats(filter))}
+/** Marks each compressed idle period with its duration, and with what it holds. */
+function Folds(props: { readonly scene: DiagramContext; readonly folds: readonly LabelledFold[] }) {
+  const { left, right } = props.scene;
+  return props.folds.map(({ from, labels, title, y }) => (
+    <g key={from} className="fold">
+      <title>{title}</title>
+      <line x1={left} x2={right} y1={y} y2={y} />
+      {labels.map(({ text, y1 }) => (
+        <text key={y1} x={(left + right) / 2} y={y1 + 4}>
+          {text}
         </text>
-      )}
+      ))}
     </g>
   ));
 }
