@@ -149,6 +149,15 @@ test('a message to oneself is a labelled loop', () => {
   expect(textsOf('.story li').join()).toContain('Peer 1 gets NOTE from itself.');
 });
 
+test('a lost message has its label', () => {
+  const split = { at: 1_000, action: { kind: 'split', apart: [2], forMs: 1_000 } } as const;
+  const trace = traceOf(
+    (event) => (event.event === 'write' ? { send: [{ to: 2, body: { type: 'NOTE' } }] } : {}),
+    [split, { at: 1_100, action: { kind: 'write', peer: 1, text: 'tea' } }],
+  );
+  expect(pageOf(timelineOf(trace)).textsOf('[data-fate=lost] .arrow-words')).toEqual(['NOTE']);
+});
+
 test('the texts of a write and of a crash in the same millisecond stand below each other', () => {
   const crash = { kind: 'crash', peer: 1, forMs: null, lossPercent: 0 } as const;
   const trace = traceOf(

@@ -46,12 +46,14 @@ function arrowOf(frame: TracedFrame, scene: DiagramContext) {
     x2: start + side + frameProgress(frame, at) * fullLength,
     y2: end?.fate === 'lost' ? Math.max(y2, y1 + 12) : y2,
   };
+  // A program's run is known to its end, so a label stands on the part that its message will ever travel.
+  const reach = content.kind === 'foreign' ? frameProgress(frame, scene.timeline.until) : 1;
   return (
     <Arrow
       key={number}
       {...(from === to
         ? loopOf(frame, scene, line)
-        : { ...line, ...labelOf(frame, scene, line, Math.abs(fullLength)) })}
+        : { ...line, ...labelOf(frame, scene, line, Math.abs(fullLength) * reach) })}
       number={number}
       topic={frameColourOf(content, scene.timeline)}
       fate={end?.fate ?? 'under-way'}
