@@ -94,6 +94,11 @@ export class Run {
     this.#plan = plan;
     this.#options = options;
     this.#network = new Network(plan);
+    // A peer that never starts needs a lane too, for the messages that are sent to it.
+    for (const { at, peer } of plan.starts ?? []) {
+      const name = `Peer ${peer}`;
+      if (at === null) this.#trace({ kind: 'seems', peer, name, key: name, doing: 'gone' });
+    }
     this.#schedule = new FaultSchedule(plan, {
       network: this.#network,
       now: () => this.#now,

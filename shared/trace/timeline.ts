@@ -48,6 +48,8 @@ interface MutableLane extends Lane {
 
 /** Routine is shown too for this long before the judge's failure, in milliseconds. */
 const UNFOLDED_MS = 1_000;
+/** A flood must not block the page, so that time ends after this many turns. */
+const UNFOLDED_TURNS_MAX = 200;
 
 export class TraceTimeline implements DiagramData {
   readonly #narrator = new Narrator(this);
@@ -78,6 +80,8 @@ export class TraceTimeline implements DiagramData {
   readonly messageTypes: ReadonlyMap<string, number> = new Map();
   /** The judge's reason to fail the run. */
   failure: TracedFailure | null = null;
+  /** From this time on, no turn or frame is left out as routine; Infinity without a failure. */
+  unfoldedFrom = Infinity;
   readonly #audit = new Audit();
   readonly #periods = new PeriodDetector();
   readonly #frames = new Map<number, MutableFrame>();
@@ -114,8 +118,8 @@ export class TraceTimeline implements DiagramData {
       case 'notes':
         break;
       case 'fails':
+        if (this.failure === null) this.#unfoldBefore(event.at);
         this.failure ??= event;
-        this.#unfoldFrames();
         break;
       default:
         this.#applyOfPeer(event, before ?? EMPTY_PEER_SNAPSHOT);
@@ -143,11 +147,6 @@ export class TraceTimeline implements DiagramData {
     if (failure !== null || violation === null) return failure;
     const { at, peer } = violation.delivery;
     return { at, peers: 'earlier' in violation ? [peer, violation.earlier.peer] : [peer] };
-  }
-
-  /** From this time on, no turn or frame is left out as routine; Infinity without a failure. */
-  get unfoldedFrom(): number {
-    return this.failure === null ? Infinity : this.failure.at - UNFOLDED_MS;
   }
 
   /** A program's timers that wait at the end of the trace. */
@@ -200,9 +199,11 @@ export class TraceTimeline implements DiagramData {
       (turn.cause.frame as MutableFrame).isQuiet = false;
   }
 
-  #unfoldFrames(): void {
+  #unfoldBefore(at: number): void {
+    const tooEarly = this.turns.at(-UNFOLDED_TURNS_MAX - 1)?.at ?? -Infinity;
+    this.unfoldedFrom = Math.max(at - UNFOLDED_MS, tooEarly + 1);
     for (const frame of this.#frames.values())
-      if ((frame.end?.at ?? Infinity) >= this.unfoldedFrom) frame.isQuiet = false;
+      if ((frame.end?.at ?? at) >= this.unfoldedFrom) frame.isQuiet = false;
   }
 
   #addLane({ kind, peer, name, key }: Extract<TraceEvent, { kind: 'begins' | 'seems' }>): void {

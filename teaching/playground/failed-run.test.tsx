@@ -149,6 +149,28 @@ test('a message to oneself is a labelled loop', () => {
   expect(textsOf('.story li').join()).toContain('Peer 1 gets NOTE from itself.');
 });
 
+test('a peer that never starts has a lane, with the messages that are sent to it', () => {
+  const plan: Plan = {
+    stage: 'elect',
+    seed: 1,
+    peers: [1, 2],
+    starts: [{ peer: 2, at: null }],
+    steps: [],
+  };
+  const trace = judgedRun(plan, () => ({
+    handle: () => ({ send: [{ to: 2, body: { type: 'NOTE' } }] }),
+  }));
+  const { textsOf } = pageOf(timelineOf(trace));
+  expect(textsOf('[data-fate=lost] .arrow-words')).toEqual(['NOTE']);
+  expect(textsOf('.story li').join()).toContain('sends NOTE to Peer 2');
+});
+
+test('of a flood, only the last turns are drawn', () => {
+  const trace = traceOf(() => ({ timers: { again: 2 } }));
+  const drawn = pageOf(timelineOf(trace)).all('.mark').length;
+  expect([drawn > 100, drawn < 220]).toEqual([true, true]);
+});
+
 test('a lost message has its label', () => {
   const split = { at: 1_000, action: { kind: 'split', apart: [2], forMs: 1_000 } } as const;
   const trace = traceOf(
