@@ -1,5 +1,6 @@
 /** Places arrow labels without overlaps. Positions are cached, so that labels do not jump as the timeline grows. */
 
+import { partitionPoint } from '../../../shared/trace/timeline.ts';
 import type { TimeAxis } from './axis.ts';
 
 /** A label's height with padding, in pixels. */
@@ -20,8 +21,9 @@ export interface ArrowSegment {
 
 export class LabelLayout {
   readonly #places = new Map<number, number | null>();
-  /** The middle lines of the labels so far, and of the other texts. */
+  /** The middle lines of the labels so far. */
   #lines: ArrowSegment[] = [];
+  /** Those of the other texts, which are horizontal, from the top down. */
   #obstacles: readonly ArrowSegment[] = [];
   #axis: TimeAxis | null = null;
   #laneWidth = 0;
@@ -32,7 +34,7 @@ export class LabelLayout {
     this.#axis = axis;
     this.#laneWidth = laneWidth;
     this.#lines = [];
-    this.#obstacles = obstacles;
+    this.#obstacles = obstacles.toSorted((a, b) => a.y1 - b.y1);
   }
 
   /** The label's centre as a fraction of the arrow, between `from` (preferred) and `to`. Null if it would cover another. */
@@ -56,7 +58,15 @@ export class LabelLayout {
 
   #isFree(line: ArrowSegment): boolean {
     const isClear = (other: ArrowSegment): boolean => distanceBetween(line, other) >= HEIGHT;
-    return this.#lines.slice(-NEIGHBOURS).every(isClear) && this.#obstacles.every(isClear);
+    const [top, bottom] = [
+      Math.min(line.y1, line.y2) - HEIGHT,
+      Math.max(line.y1, line.y2) + HEIGHT,
+    ];
+    const near = this.#obstacles.slice(
+      partitionPoint(this.#obstacles, ({ y1 }) => y1 > top),
+      partitionPoint(this.#obstacles, ({ y1 }) => y1 > bottom),
+    );
+    return near.every(isClear) && this.#lines.slice(-NEIGHBOURS).every(isClear);
   }
 }
 

@@ -49,10 +49,12 @@ export function markersBetween(
       peer,
       rows: [{ kind: 'crash', text: texts.marks.ended } as const],
     }));
-  const byPlace = new Map<string, { at: number; peer: PeerId; rows: readonly MarkerRow[] }>();
+  const byPlace = new Map<string, { at: number; peer: PeerId; rows: MarkerRow[] }>();
   for (const { at, peer, rows } of [...turns, ...crashes].sort((a, b) => a.at - b.at)) {
     const place = `${at} ${peer}`;
-    byPlace.set(place, { at, peer, rows: [...(byPlace.get(place)?.rows ?? []), ...rows] });
+    const marker = byPlace.get(place) ?? { at, peer, rows: [] };
+    for (const row of rows) marker.rows.push(row);
+    byPlace.set(place, marker);
   }
   const markers: Marker[] = [];
   for (const { at, peer, rows } of byPlace.values()) {
