@@ -166,7 +166,7 @@ test('a peer that never starts has a lane, with the messages that are sent to it
 });
 
 test('of a flood, only the last turns are drawn', () => {
-  const trace = traceOf(() => ({ timers: { again: 2 } }));
+  const trace = traceOf(() => ({ timers: { again: 8 } }));
   const drawn = pageOf(timelineOf(trace)).all('.mark').length;
   expect([drawn > 100, drawn < 220]).toEqual([true, true]);
 });

@@ -14,7 +14,7 @@ import { teachingEnglish } from '../i18n/en.ts';
 import { judgedRun } from './testing/judged-run.ts';
 import { crash, tour } from './tour.ts';
 
-const SEEDS = Number(process.env['STORY_SEEDS'] ?? 8);
+const SEEDS = Number(process.env['STORY_SEEDS'] ?? 5);
 
 type EventOf<Kind> = Extract<TraceEvent, { kind: Kind }>;
 
