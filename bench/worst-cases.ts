@@ -140,18 +140,15 @@ function hookCase(payloadOf: (units: number) => object): Case {
     const body = Buffer.from(JSON.stringify(payloadOf(units)));
     return () => {
       const payload = must(hookPayloadIn(body), 'a JSON object');
-      return hookMentionsOf(payload, hookTextOf(payload) ?? '', []);
+      return hookMentionsOf(payload, hookTextOf(payload), []);
     };
   };
 }
 
-/** The most units that a hook converts: its body has at most 256 KiB, and a longer text than 64 KiB is refused early. */
+/** The most units that a hook takes: its body has at most 4 MiB. */
 function unitsMaxOf(payloadOf: (units: number) => object): number {
   const bytesOf = (units: number): number => JSON.stringify(payloadOf(units)).length;
-  let units = Math.floor((255 * 1024) / (bytesOf(2) - bytesOf(1)));
-  while (hookTextOf(hookPayloadIn(Buffer.from(JSON.stringify(payloadOf(units)))) ?? {}) === null)
-    units = Math.floor(units * 0.95);
-  return units;
+  return Math.floor((4_095 * 1024) / (bytesOf(2) - bytesOf(1)));
 }
 
 async function cpuMs(work: () => unknown): Promise<number> {

@@ -1,4 +1,5 @@
 /** Reads what a Slack message shows, from its `text`, Block Kit `blocks` and legacy `attachments`. It accepts any JSON value. Pure. */
+import { resultCircleOf } from './result-circle.ts';
 import {
   decodeEntities,
   linkSpan,
@@ -36,7 +37,7 @@ export function linesOfMessage(message: unknown, names: SlackNames): readonly Sl
 
 function attachmentLines(attachment: JsonFields, names: SlackNames): readonly SlackLine[] {
   const { actions, author_link, author_name, blocks, fallback, fields, footer } = attachment;
-  const { image_url, mrkdwn_in, pretext, text, title, title_link } = attachment;
+  const { color, image_url, mrkdwn_in, pretext, text, title, title_link } = attachment;
   const formatted = new Set<unknown>(Array.isArray(mrkdwn_in) ? mrkdwn_in : []);
   const parse = (value: unknown, field = ''): readonly SlackLine[] =>
     parseMrkdwn(stringOf(value), names, formatted.has(field));
@@ -45,7 +46,8 @@ function attachmentLines(attachment: JsonFields, names: SlackNames): readonly Sl
   const body = [
     ...heading(author_name, author_link),
     ...bold(heading(title, title_link)),
-    ...parse(text, 'text'),
+    // Grafana and Gitea format it without listing it in `mrkdwn_in`.
+    ...parseMrkdwn(stringOf(text), names),
     ...blocksLines(blocks, names),
     ...objectsIn(fields).flatMap((field) => [
       ...bold(parse(field['title'])),
@@ -54,8 +56,26 @@ function attachmentLines(attachment: JsonFields, names: SlackNames): readonly Sl
     ...linkLines(image_url, ''),
     ...objectsIn(actions).flatMap((action) => elementLines(action, names)),
   ];
-  const lines = [...parse(pretext, 'pretext'), ...body];
-  return [...(lines.length > 0 ? lines : parse(fallback)), ...parse(footer)];
+  const above = parse(pretext, 'pretext');
+  const beside = [...(above.length + body.length > 0 ? body : parse(fallback)), ...parse(footer)];
+  const circle = resultCircleOf(stringOf(color));
+  if (circle === null) return [...above, ...beside];
+  return beside.length > 0 ? [...above, ...withCircle(circle, beside)] : withCircle(circle, above);
+}
+
+/** Stands for Slack's coloured bar. It begins the first line that shows anything, or gets a line of its own above a block. */
+function withCircle(circle: string, lines: readonly SlackLine[]): readonly SlackLine[] {
+  const shown = lines.findIndex((line) => textOfLine(line).trim() !== '');
+  const first = lines[shown];
+  if (first === undefined || textOfLine(first).startsWith(circle)) return lines;
+  if (first.kind !== 'line')
+    return lines.toSpliced(shown, 0, { kind: 'line', spans: [{ text: circle, marks: '' }] });
+  const spans = [{ text: `${circle} `, marks: '' }, ...first.spans];
+  return lines.with(shown, { kind: 'line', spans });
+}
+
+export function textOfLine(line: SlackLine): string {
+  return 'spans' in line ? line.spans.map(({ text }) => text).join('') : line.text;
 }
 
 function blocksLines(blocks: unknown, names: SlackNames): readonly SlackLine[] {
@@ -74,6 +94,10 @@ function blocksLines(blocks: unknown, names: SlackNames): readonly SlackLine[] {
         return linesOf(block);
       case 'video':
         return linkLines(title_url ?? video_url, fieldsOf(title)['text']);
+      case 'card':
+        return cardLines(block, names);
+      case 'carousel':
+        return objectsIn(elements).flatMap((card) => cardLines(card, names));
       case 'table':
         return (Array.isArray(rows) ? rows : []).map((row) => rowLine(objectsIn(row), names));
       default:
@@ -83,6 +107,16 @@ function blocksLines(blocks: unknown, names: SlackNames): readonly SlackLine[] {
         );
     }
   });
+}
+
+function cardLines(card: JsonFields, names: SlackNames): readonly SlackLine[] {
+  const { actions, body, hero_image, subtitle, title } = card;
+  const linesOf = (element: unknown): readonly SlackLine[] =>
+    elementLines(fieldsOf(element), names);
+  return [
+    ...bold(linesOf(title)),
+    ...[subtitle, body, hero_image, ...objectsIn(actions)].flatMap(linesOf),
+  ];
 }
 
 /** A text object, an image or a button. A control that only Slack can operate gives nothing. */
@@ -164,8 +198,15 @@ function richText(element: JsonFields, names: SlackNames): string {
       );
     case 'date':
       return field('fallback') || field('timestamp');
-    default:
-      return field('text') || field('value');
+    case 'text':
+    case 'link':
+      return field('text');
+    default: {
+      // A canvas, a file or a list's record may come with nothing but its id.
+      const kind = field('type').replaceAll('_', ' ');
+      const placeholder = kind === '' || field('url') !== '' ? '' : `[${kind}]`;
+      return field('text') || field('label') || field('value') || placeholder;
+    }
   }
 }
 

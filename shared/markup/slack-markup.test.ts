@@ -7,6 +7,7 @@ import { markupOfMrkdwn, markupOfSlackMessage, plainTextOfSlackMessage } from '.
 import type { TextNode } from './text-node.ts';
 
 const names = (id: string) => ({ U1: 'Ada', C1: 'lab' })[id];
+const markupOf = (message: unknown) => markupOfSlackMessage(message, { names }).markup;
 
 test.each([
   ['*bold* _italic_ ~struck~ `a*b*`', '**bold** italic ~~struck~~ `a*b*`'],
@@ -82,13 +83,13 @@ test('a plain_text object shows every character, and no other', () => {
     fc.property(fc.string({ unit, maxLength: 14 }), (middle) => {
       const text = `${middle}.`;
       const blocks = [{ type: 'section', text: { type: 'plain_text', text } }];
-      expect(shown(markupOfSlackMessage({ blocks }))).toBe(text.replace(/^\n/, ''));
+      expect(shown(markupOf({ blocks }))).toBe(text.replace(/^\n/, ''));
     }),
     { numRuns: 2_000 },
   );
 });
 
-test('attachments follow the text, and only the fields in mrkdwn_in are formatted', () => {
+test('attachments follow the text, and their own text is formatted without mrkdwn_in', () => {
   const attachments = [
     {
       fallback: 'not shown',
@@ -97,11 +98,10 @@ test('attachments follow the text, and only the fields in mrkdwn_in are formatte
       text: '*full*',
       fields: [{ title: 'Free', value: 0 }],
       footer: '<https://ci.example|CI>',
-      mrkdwn_in: ['text'],
     },
     { fallback: 'Only *this*' },
   ];
-  const lines = markupOfSlackMessage({ text: 'Look', attachments }).split('\n');
+  const lines = markupOf({ text: 'Look', attachments }).split('\n');
   expect(lines.slice(0, -1)).toEqual([
     'Look',
     '**[FIRING:1] Disk (http://am.example/#/alerts)**',
@@ -142,7 +142,7 @@ test('blocks replace the text', () => {
     ],
   };
   const end = '🎉\ninside\n1. @Ada\n```\na &lt; b\n```';
-  expect(markupOfSlackMessage(message, names)).toBe(
+  expect(markupOf(message)).toBe(
     `**Deploy**\n**By:**\n@Ada\n[Log](https://a.example)\n~~old~~ ${end}`,
   );
   expect(plainTextOfSlackMessage(message, names)).toBe(
@@ -156,7 +156,7 @@ test.each([
   [],
   { text: {} },
   { blocks: [null, { type: 'table', rows: 1 }], attachments: [[]] },
-])('%j shows nothing', (message) => expect(markupOfSlackMessage(message)).toBe(''));
+])('%j shows nothing', (message) => expect(markupOf(message)).toBe(''));
 
 test('a program’s message is copied as Slack shows it, also with the escapes of a released build', () => {
   const markup = markupOfMrkdwn('*Run* echo $x$ **y** <https://a.example|Log> https://b.example');
@@ -165,5 +165,64 @@ test('a program’s message is copied as Slack shows it, also with the escapes o
   );
   expect(copiedProgramText('ls \u2060*\u2060a\u2060*\u2060 $\u2063x #\u20601')).toBe(
     'ls *a* $x #1',
+  );
+});
+
+test.each([
+  ['good', '🟢 '],
+  ['warning', '🟡 '],
+  ['danger', '🔴 '],
+  // Grafana's two colours.
+  ['#D63232', '🔴 '],
+  ['#36a64f', '🟢 '],
+  ['2eb886', '🟢 '],
+  ['#daa038', '🟡 '],
+  ['#E01E5A', '🔴 '],
+  ['#f00', '🔴 '],
+  ['#439FE0', ''],
+  ['D0D0D0', ''],
+  ['constructor', ''],
+])('the colour %s puts %j before an attachment', (color, circle) => {
+  const message = { attachments: [{ color, text: 'Build' }] };
+  expect(markupOf(message)).toBe(`${circle}Build`);
+  expect(plainTextOfSlackMessage(message, names)).toBe(`${circle}Build`);
+});
+
+test.each([
+  [{ pretext: 'Nightly', title: 'Build', text: 'log' }, 'Nightly\n🔴 **Build**\nlog'],
+  [{ fields: [{ value: 'Build' }], fallback: 'Build' }, '🔴 Build'],
+  [{ fallback: 'Build' }, '🔴 Build'],
+  [{ pretext: 'Build' }, '🔴 Build'],
+  [{ text: '\n\nBuild' }, '🔴 Build'],
+  [{ text: '```log```' }, '🔴\n```\nlog\n```'],
+  [{ text: ':red_circle: Build' }, '🔴 Build'],
+  [{}, ''],
+])('the circle of %j stands where its bar begins', (attachment, markup) => {
+  expect(markupOf({ attachments: [{ color: 'danger', ...attachment }] })).toBe(markup);
+});
+
+test('an element without a text leaves its label or a placeholder', () => {
+  const elements = [
+    { type: 'canvas', file_id: 'F1', label: 'Plan' },
+    { type: 'file', file_id: 'F2' },
+    { type: 'list_record', file_id: 'F3' },
+    { type: 'file', file_id: 'F4', url: 'https://a.example' },
+  ].flatMap((element) => [element, { type: 'text', text: ' ' }, { type: 'text', text: '' }]);
+  const blocks = [{ type: 'rich_text', elements: [{ type: 'rich_text_section', elements }] }];
+  expect(markupOf({ blocks })).toBe('Plan [file] [list record] https://a.example');
+});
+
+test('a card keeps its body and its buttons, also in a carousel', () => {
+  const mrkdwn = (text: string) => ({ type: 'mrkdwn', text });
+  const card = {
+    type: 'card',
+    title: mrkdwn('Deploy'),
+    subtitle: mrkdwn('staging'),
+    body: mrkdwn('It has *failed*'),
+    actions: [{ type: 'button', text: { text: 'Log' }, url: 'https://a.example' }],
+  };
+  const markup = '**Deploy**\nstaging\nIt has **failed**\n[Log](https://a.example)';
+  expect(markupOf({ blocks: [card, { type: 'carousel', elements: [card] }] })).toBe(
+    `${markup}\n${markup}`,
   );
 });

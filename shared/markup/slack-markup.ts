@@ -2,9 +2,10 @@
  * Converts Slack's messages to our markup. It has no escapes, so where the parser would hide or change characters that are plain in
  * Slack, their word or line is written as code. Pure.
  */
+import { codeSpan, fenced } from './backticks.ts';
 import { parseText } from './parse-text.ts';
 import { withoutInvisibleEscapes } from './program-text.ts';
-import { linesOfMessage } from './slack-blocks.ts';
+import { linesOfMessage, textOfLine } from './slack-blocks.ts';
 import { parseMrkdwn, type SlackLine, type SlackNames, type SlackSpan } from './slack-mrkdwn.ts';
 import { withSpoilerMarks } from './spoilers.ts';
 import type { TextNode } from './text-node.ts';
@@ -30,9 +31,35 @@ export function markupOfMrkdwn(text: string, names = noNames): string {
   return markupOf(parseMrkdwn(text, names));
 }
 
-/** Takes any JSON value, and reads its `text`, `blocks` and `attachments`. The result is empty if they show nothing. */
-export function markupOfSlackMessage(message: unknown, names = noNames): string {
-  return markupOf(linesOfMessage(message, names));
+/**
+ * Takes any JSON value, and reads its `text`, `blocks` and `attachments`. The markup is empty if they show nothing. It stops after
+ * `lengthMax` shown characters, since writing markup costs far more than reading Slack's.
+ */
+export function markupOfSlackMessage(
+  message: unknown,
+  { lengthMax = Infinity, names = noNames } = {},
+): { readonly markup: string; readonly isCut: boolean } {
+  const kept: SlackLine[] = [];
+  let left = lengthMax;
+  for (const line of linesOfMessage(message, names)) {
+    const { length } = textOfLine(line);
+    if (length > left) return { markup: markupOf([...kept, cutLine(line, left)]), isCut: true };
+    kept.push(line);
+    left -= length + 1;
+  }
+  return { markup: markupOf(kept), isCut: false };
+}
+
+function cutLine(line: SlackLine, length: number): SlackLine {
+  let left = Math.max(0, length);
+  if (!('spans' in line)) return { ...line, text: line.text.slice(0, left) };
+  const spans = line.spans.flatMap((span) => {
+    const text = span.text.slice(0, left);
+    left -= text.length;
+    // Half a URL leads nowhere.
+    return text === span.text || (text !== '' && span.url === undefined) ? { ...span, text } : [];
+  });
+  return { ...line, spans };
 }
 
 /** Like {@link markupOfSlackMessage}, for a place that shows no markup. Code, quotes and struck text keep Slack's signs. */
@@ -58,10 +85,7 @@ function joinLines(
     if ('spans' in line)
       written.push((line.kind === 'quote' ? '> ' : '') + write(line.spans, written.at(-1) ?? ''));
     else if (line.kind === 'markdown') written.push(line.text);
-    else {
-      const fence = backticksAround(line.text, 3);
-      written.push(`${fence}\n${line.text}\n${fence}`);
-    }
+    else written.push(fenced(line.text));
   }
   return written.join('\n').trimEnd().replace(/^\n+/, '');
 }
@@ -154,19 +178,6 @@ function withMarkupAsCode(text: string): string {
 function spelledOut({ text, url }: SlackSpan): string {
   if (url === undefined || url === `mailto:${text}` || url === `tel:${text}`) return text;
   return url === text || url.replace(/^https?:\/\//, '') === text ? url : `${text} (${url})`;
-}
-
-/** The parser strips one space from each end if both ends have one. */
-function codeSpan(code: string): string {
-  const ticks = backticksAround(code, 1);
-  const isPadded =
-    ticks.length > 1 || (code.startsWith(' ') && code.endsWith(' ') && /[^ ]/.test(code));
-  return isPadded ? `${ticks} ${code} ${ticks}` : ticks + code + ticks;
-}
-
-function backticksAround(code: string, least: number): string {
-  const runs = code.match(/`+/g) ?? [];
-  return '`'.repeat(runs.reduce((most, run) => Math.max(most, run.length + 1), least));
 }
 
 /** A formula does not show its source. */

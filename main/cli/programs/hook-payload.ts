@@ -1,14 +1,12 @@
 /** Turns the body of a request to a Slack incoming webhook into a message. Only `text`, `blocks`, `attachments` and their options are read. */
 import { parseText } from '../../../shared/markup/parse-text.ts';
 import { proseIn } from '../../../shared/markup/prose.ts';
-import {
-  markupOfSlackMessage,
-  plainTextOfSlackMessage,
-} from '../../../shared/markup/slack-markup.ts';
+import { markupOfSlackMessage } from '../../../shared/markup/slack-markup.ts';
 import { MENTIONS_MAX, mentionsIn } from '../../../shared/mentions.ts';
 import { type MemberDevice, type Mention, TEXT_BYTES_MAX } from '../../../shared/model.ts';
 import { parseJson } from '../../../shared/util/parse-json.ts';
-import { terminalTextOf } from './terminal-text.ts';
+import { boundedPayloadOf } from './bounded-payload.ts';
+import { cutWithNotice } from './cut-text.ts';
 
 export type HookPayload = Readonly<Partial<Record<string, unknown>>>;
 
@@ -30,19 +28,16 @@ export function hookPayloadIn(body: Uint8Array): HookPayload | null {
   }
 }
 
-/** Like Slack, it takes the raw line breaks and tabs that shell scripts leave in strings. Strings become what a terminal would show, without zero bytes. */
+/** Like Slack, it takes the raw line breaks and tabs that shell scripts leave in strings. */
 function parseLeniently(json: string): unknown {
-  const escaped = json.replaceAll(/"(?:[^"\\]|\\[^])*"?/g, (literal) =>
+  const strict = parseJson(json);
+  if (strict !== undefined) return strict;
+  const escaped = json.replaceAll(/"[^"\\]*(?:\\[^][^"\\]*)*"?/g, (literal) =>
     literal.replaceAll(/[^ -\uffff]/g, (control) => JSON.stringify(control).slice(1, -1)),
   );
-  const root = parseJson(escaped);
-  for (const holder of objectsWithin(root))
-    for (const [key, value] of Object.entries(holder))
-      if (typeof value === 'string') holder[key] = terminalTextOf(value.replaceAll('\0', ''));
-  return root;
+  return parseJson(escaped);
 }
 
-/** It does not recurse, because JSON can nest deeper than the stack. */
 function objectsWithin(root: unknown): readonly Record<string, unknown>[] {
   const isObject = (value: unknown): value is Record<string, unknown> =>
     typeof value === 'object' && value !== null;
@@ -58,12 +53,14 @@ function formPayloadIn(form: string): string {
   return payload.includes('\ufffd') && !/\ufffd|%ef%bf%bd/i.test(form) ? '' : payload;
 }
 
-/** Empty if the payload shows nothing; null if it is plainly too long, which is far cheaper to find out than its markup. */
-export function hookTextOf(payload: HookPayload): string | null {
-  if (plainTextOfSlackMessage(payload, () => undefined).length > TEXT_BYTES_MAX) return null;
-  const text = markupOfSlackMessage(payload);
+/** Empty if the payload shows nothing. A text that is too long is cut, because a monitor takes a refusal as final. */
+export function hookTextOf(payload: HookPayload): string {
+  const { bounded, isCut: isPayloadCut } = boundedPayloadOf(payload);
+  const { isCut, markup } = markupOfSlackMessage(bounded, { lengthMax: TEXT_BYTES_MAX });
   // JSON can escape half of a surrogate pair, as when a program has cut a text.
-  return text.replaceAll(/\p{Surrogate}/gu, '\ufffd');
+  const text = markup.replaceAll(/\p{Surrogate}/gu, '\ufffd');
+  const isWhole = !isPayloadCut && !isCut && Buffer.byteLength(text) <= TEXT_BYTES_MAX;
+  return isWhole || text.trim() === '' ? text : cutWithNotice(text);
 }
 
 /** As in Slack, `<!channel>` and its like mention everybody, and typed names count only with `link_names`. */
@@ -87,7 +84,7 @@ export function hookMentionsOf(
 
 function broadcastsIn(payload: HookPayload): readonly unknown[] {
   const found = new Set<unknown>();
-  for (const object of objectsWithin(payload)) {
+  for (const object of objectsWithin(boundedPayloadOf(payload).bounded)) {
     if (object['type'] === 'broadcast') found.add(object['range']);
     for (const value of Object.values(object))
       if (typeof value === 'string')

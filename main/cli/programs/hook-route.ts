@@ -6,13 +6,16 @@ import type { PageRoute } from '../../platform/pages/page-route.ts';
 import { HOOK_PATH } from './program-file.ts';
 import type { ProgramHost } from './program-host.ts';
 
-const BODY_BYTES_MAX = 256 * 1024;
+/** Grafana lists every alert of a group, however many there are. */
+const BODY_BYTES_MAX = 4 * 1024 * 1024;
 /** A longer body is read up to here and dropped, since many clients see no answer before they have sent everything. */
 const DROPPED_BYTES_MAX = 32 * 1024 * 1024;
 /** For each hook. Slack also allows one message a second, and bursts. */
 const RATE_LIMIT = { rate: 1, capacity: 60 };
 /** A body counts as one message for each part of this size, since converting it takes time by its length. */
 const BYTES_PER_MESSAGE = 16 * 1024;
+/** Only the beginning of a longer body is converted. The largest alert must not need a full bucket. */
+const COST_MAX = 16;
 
 /** The status of each answer's body. */
 const STATUS = {
@@ -46,7 +49,7 @@ export function hookRoute(hooks: Hooks): PageRoute {
     if (request.method !== 'POST') return 'invalid_method';
     const body = await bodyOf(request);
     if (body === null) return 'payload_too_large';
-    const cost = Math.ceil(body.length / BYTES_PER_MESSAGE);
+    const cost = Math.min(Math.ceil(body.length / BYTES_PER_MESSAGE), COST_MAX);
     if (!buckets.tryTake(known.hash, cost, performance.now())) {
       response.setHeader('retry-after', cost / RATE_LIMIT.rate);
       return 'rate_limited';
@@ -61,7 +64,6 @@ export function hookRoute(hooks: Hooks): PageRoute {
     const peer = hooks.writingPeer();
     if (!peer.ok) return answerTo(peer.error);
     const text = hookTextOf(payload);
-    if (text === null) return 'msg_too_long';
     if (text.trim() === '') return 'no_text';
     const { members, topics = [] } = peer.value.status();
     const sent = await hooks.sendText({
@@ -76,7 +78,9 @@ export function hookRoute(hooks: Hooks): PageRoute {
     answer(request, response) {
       const [path = ''] = (request.url ?? '').split('?');
       if (!path.startsWith(`/${HOOK_PATH}`)) return false;
-      answerOf(request, response, path.slice(1 + HOOK_PATH.length)).then(
+      // Jenkins appends a slash and its token.
+      const [secret = ''] = path.slice(1 + HOOK_PATH.length).split('/');
+      answerOf(request, response, secret).then(
         (answer) => reply(response, answer),
         () => response.destroy(),
       );
