@@ -1,9 +1,10 @@
 /** `lockstep send`, `lockstep hook` and `--program`, with real processes. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../../main/peer/testing/peers.ts';
+import { has } from '../../main/platform/testing/needs.ts';
 import { hasFeature, LIMITATION } from '../../shared/features.ts';
 import { freePort } from '../free-port.ts';
 import { twoRelays } from './fixtures/mailbox.ts';
@@ -126,22 +127,25 @@ test('send posts once with or without a running peer, prints no history, and tak
   const { ada, home, program, run } = await adaAndProgram();
   await ada.say({ cmd: 'send', text: 'private' });
   const sent = { code: 0, stdout: 'Sent.\n', stderr: '' };
-  expect(await run(1, ['send', '--topic', 'Builds'], '\u001b[31mred\u001b[0m\r\nline\r\n')).toEqual(
-    sent,
-  );
+  expect(await run(1, ['send', '--topic', 'Builds'], '\u001b[31mred\u001b[0m\r\nline\r\n')).toEqual({
+    ...sent,
+    stderr: 'The group had no topic "Builds", so it was opened.\n',
+  });
   await quit(program);
   await ada.statusWhere('one voter', ({ voters }) => voters.length === 1);
   const before = ada.final.length;
 
   writeFileSync(join(home, 'report.txt'), 'x'.repeat(300_000));
   const all = await Promise.all([
-    run(1, ['send', 'first']),
+    run(1, ['send', '--topic', '#builds', '--format', 'code', 'first']),
     run(1, ['send', '--', '- second']),
+    run(1, ['send'], 'a  1\nb  2\n'),
     run(1, ['send', '--file', join(home, 'report.txt'), 'third']),
   ]);
-  expect(all).toEqual([sent, sent, sent]);
+  expect(all).toEqual([sent, sent, sent, sent]);
   const { members, topics } = await ada.status();
-  expect(textsOf(ada).toSorted()).toEqual(['- second', 'first', 'private', 'red\nline', 'third']);
+  expect(textsOf(ada).toSorted()).toEqual(['- second', '```\na  1\nb  2\n```', '```\nfirst\n```', 'private', 'red\nline', 'third']);
+  expect(topics).toHaveLength(1);
   expect(ada.final.find(({ text }) => text === 'red\nline').topic).toBe(topics[0].id);
   await ada.event('file', ({ here }) => here === 300_000);
   expect(ada.final.slice(before).filter(({ kind }) => kind !== 'message')).toEqual([]);
@@ -190,6 +194,26 @@ test('a relay is enough for send, but not for a file that no server takes', asyn
   await expect.poll(() => textsOf(back)).toEqual(['by mail', 'file']);
 });
 
+test.runIf(has('root, ip and network namespaces'))('send hands over a file that is hidden from the peer, and leaves no copy', async () => {
+  const { home, run } = setUp();
+  const [data, hidden] = [join(home, '1'), temporaryFolder()];
+  writeFileSync(join(hidden, 'report.txt'), 'figures');
+  // As systemd does for `ProtectHome` and `PrivateTmp`.
+  const wrap = ['unshare', '--mount', 'sh', '-c', 'mount -t tmpfs none "$0" && exec "$@"', hidden];
+  const args = ['--json', '--data', data, '--id', '1', '--port', '0'];
+  const peer = new PeerProcess({ home, args, wrap });
+  onTestFinished(async () => void (await peer.kill()));
+  await peer.event('ready');
+  mkdirSync(join(data, 'sending-abandoned'));
+  utimesSync(join(data, 'sending-abandoned'), 0, 0);
+  const send = (name: string) => run(1, ['send', '--wait', '0', '--file', join(hidden, name), name]);
+  expect((await send('missing.txt')).stderr).toContain('Not sent: there is no file');
+  expect((await send('report.txt')).stderr).not.toContain('Not sent');
+  const { file } = await peer.until('the file', () => peer.final.find((one) => one.file));
+  expect(file).toMatchObject({ name: 'report.txt', size: 7 });
+  expect(readdirSync(data).filter((name) => name.startsWith('sending-'))).toEqual([]);
+});
+
 test('send names the cause of bad input, and founds no group', async () => {
   const { home, run } = setUp();
   const refusals = [
@@ -198,6 +222,7 @@ test('send names the cause of bad input, and founds no group', async () => {
     [['send'], Buffer.from('Grüße', 'latin1'), 2, 'not UTF-8'],
     [['send'], 'x'.repeat(70_000), 2, '--file'],
     [['send', '--wait', 'soon', 'hi'], '', 2, '--wait'],
+    [['send', '--format', 'html', 'hi'], '', 2, '--format'],
     [['send', '- item'], '', 2, 'Put --'],
     [['hook', 'add', ' '], '', 2, 'name is empty'],
   ];
@@ -251,8 +276,10 @@ test('a hook answers like Slack, and what it has accepted survives a kill', asyn
   expect(await post(ci, '{"text":')).toBe('400 invalid_payload');
   expect(await post(ci, '{}')).toBe('400 no_text');
   expect(await post(`${ci}0`, text(1))).toBe('404 no_service');
-  expect(await post(ci, text(70_000))).toBe('413 msg_too_long');
-  expect(await post(ci, text(3_000_000))).toBe('413 payload_too_large');
+  for (const suffix of ['/', '/token']) expect(await post(ci + suffix, text(1))).toBe('200 ok');
+  expect(await post(ci, text(3_000_000))).toBe('200 ok');
+  await peer.until('the cut text', () => textsOf(peer).at(-1)?.endsWith('for one message.'));
+  expect(await post(ci, text(5_000_000))).toBe('413 payload_too_large');
   expect(await post(ci, new Blob([text(60_000)]).stream())).toBe('200 ok');
   let [answer, accepted] = ['', -1];
   for (; accepted < 500 && !answer.startsWith('4'); accepted++) answer = await post(other, text(1));

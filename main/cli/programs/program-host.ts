@@ -12,8 +12,8 @@ import type {
 } from '../../platform/control-socket.ts';
 import { CommandQueue } from '../command-queue.ts';
 import { sendFileAt } from '../files.ts';
-import { topicRefOf } from '../json/commands/fields.ts';
 import { type Hook, type PeerRole, ProgramFile, type ProgramFileDeps } from './program-file.ts';
+import { topicMeantBy } from './typed-topic.ts';
 
 const NOT_READY: PeerError = {
   code: 'NOT_READY',
@@ -103,11 +103,12 @@ export class ProgramHost {
   }: ControlArguments['send']): Promise<ControlResponses['send']> {
     const warnings: string[] = [];
     const onWarning = (warning: string): void => void warnings.push(warning);
-    const messageAt = (peer: Peer) => ({
-      tap,
-      text,
-      topic: topic === undefined ? undefined : topicRefOf(peer, topic),
-    });
+    const messageAt = (peer: Peer) => {
+      if (topic === undefined) return { tap, text };
+      const { id, name } = topicMeantBy(topic, peer.status().topics ?? []);
+      if (id === undefined) onWarning(`The group had no topic "${name}", so it was opened.`);
+      return { tap, text, topic: id ?? { name } };
+    };
     const sent = await (file === undefined
       ? this.#queueInTurn((peer) => peer.messages.sendText(messageAt(peer)))
       : this.#inTurn(async (peer) => {
@@ -137,11 +138,12 @@ export class ProgramHost {
     if (obstacle !== null) return worded(err(obstacle));
     let hook: Hook = { hash, name };
     if (topicName !== undefined) {
-      const found = await peer.topics.getOrCreateTopic({ name: topicName });
+      const meant = topicMeantBy(topicName, peer.status().topics ?? []);
+      const found = await peer.topics.getOrCreateTopic(meant);
       if (!found.ok) return found;
       const open = peer.topics.topicForMessage(found.value);
       if (!open.ok) return open;
-      hook = { ...hook, topic: { id: found.value, name: topicName } };
+      hook = { ...hook, topic: { id: found.value, name: meant.name } };
     }
     const added = this.#file.add(hook);
     return worded(added.ok ? ok(page) : added);

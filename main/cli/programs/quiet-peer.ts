@@ -1,5 +1,4 @@
 /** Runs a data folder's peer for the duration of one command. It prints nothing and asks for no vote. Import it dynamically. */
-import { statSync } from 'node:fs';
 import type { Server } from 'node:net';
 import type { PeerError } from '../../../shared/model.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
@@ -12,6 +11,7 @@ import { HeadlessPeer } from '../headless-peer.ts';
 import { mailboxOptionsOf } from '../mailbox-options.ts';
 import type { CommandLine } from '../options.ts';
 import { BufferedStdout } from '../output.ts';
+import { becomeOwnerOf } from './folder-owner.ts';
 import { featuresOfRole, isLearnerRole, roleOf } from './program-file.ts';
 import { ProgramHost } from './program-host.ts';
 
@@ -84,13 +84,4 @@ export async function startQuietPeer(options: CommandLine): Promise<Result<Quiet
   if (error === null) return ok(peer);
   await stop();
   return err(error);
-}
-
-/** Under `sudo`, files that root creates in a service's folder would lock the service out. */
-function becomeOwnerOf(folder: string): void {
-  const { gid, uid } = statSync(folder);
-  if (process.getuid?.() !== 0 || uid === 0) return;
-  process.setgroups?.([]);
-  process.setgid?.(gid);
-  process.setuid?.(uid);
 }
