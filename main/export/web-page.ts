@@ -153,7 +153,8 @@ class PageWriter {
     if (previous === null || !isMessageRow(previous) || previous.author !== row.author)
       return false;
     return (
-      programOf(previous) === programOf(row) &&
+      programOf(previous) === undefined &&
+      programOf(row) === undefined &&
       previous.topic === row.topic &&
       Math.abs(row.writtenAt - previous.writtenAt) <= SHARED_HEADER_MS
     );

@@ -261,12 +261,8 @@ export class ArchiveIndex {
     const places = new Map(
       this.#sql.numbers.all(JSON.stringify(rowIndexes)) as [number, RowIndex][],
     );
-    const words = ftsQueryFor(
-      { ...wanted, from: [] },
-      new Map(),
-      (part, wordsMax) =>
-        wordsContaining((this.#vocabulary ??= this.#loadVocabulary()), part, wordsMax),
-      String,
+    const words = ftsQueryFor({ ...wanted, from: [] }, [], (part, wordsMax) =>
+      wordsContaining((this.#vocabulary ??= this.#loadVocabulary()), part, wordsMax),
     );
     const names = wanted.from.map((name) => `"${normalizeForSearch(name).replaceAll('"', ' ')}" *`);
     const terms = [words?.match ?? '', names.length > 0 ? `who : (${names.join(' OR ')})` : ''];

@@ -16,12 +16,15 @@ import {
   TEXT_WITH_REFERENCES,
   TEXT,
 } from '../../shared/record/record-types.ts';
+import { senderLabelOf } from '../../shared/sender.ts';
+import { rowAfter } from '../../shared/view/changes.ts';
 import { EMPTY_FOLD_STATE, NO_RULINGS } from '../../shared/view/fold.ts';
 import type { MessageDetails, SearchResult } from '../../shared/view/query-results.ts';
 import type { RowIndex, Row } from '../../shared/view/row.ts';
 import { answers, says, story } from '../../shared/view/testing/log-builder.ts';
 import { FINDS, partsOf } from '../../shared/view/testing/search-cases.ts';
 import { NO_CLOCKS } from '../../shared/view/written-at.ts';
+import { messageRecordOf } from '../peer/commands/message-record.ts';
 import { createIdentity } from '../peer/keys/identity.ts';
 import { RecordWriter } from '../peer/record/record-writer.ts';
 import { packEntries } from '../peer/storage/write-codec.ts';
@@ -132,6 +135,11 @@ class Author {
 
   deletes({ id }: Message): Message {
     return this.#write(DELETION, encodeValue(DELETION, { message: id }));
+  }
+
+  posts(program: string, text: string): Message {
+    const { content, type } = messageRecordOf({ program, text });
+    return this.#write(type, content);
   }
 
   answers({ id }: Message, text: string): Message {
@@ -559,6 +567,38 @@ test('search matches word prefixes, authors and dates', async () => {
   expect(reader.follower.answer(unread)).toEqual({ count: 1, first: 5, mentions: 0 });
   expect(reader.follower.answer({ kind: 'rowIndex', seq: 4 })).toBe(4);
   reader.follower.close();
+});
+
+test('from: finds a program, whose deleted message keeps its mark and loses its name', async () => {
+  const ada = new Author();
+  const [down, built] = [ada.posts('Prüf-Alertmanager', 'down'), ada.posts('CI', 'built')];
+  const log = story([1], down, built, ada.says('mine'), ada.deletes(down));
+  const folder = newFolder();
+  const told = log.slice(0, -1);
+  const reader = new Reader(folder, () => told);
+  await reader.read(told.length);
+  const queries = ['from:pruf', 'from:manager down', 'from:ci from:alert', 'from:ci down'];
+  expect(queries.map((query) => reader.texts(query))).toEqual([
+    ['down'],
+    ['down'],
+    ['built', 'down'],
+    [],
+  ]);
+  const [, before] = reader.rows();
+  const pending = rowAfter(before, [{ kind: 'deletion', author: before.author, message: down.id }]);
+  told.push(...log.slice(-1));
+  await reader.read(told.length);
+  expect(reader.texts('from:alert')).toEqual([]);
+  expect([pending, ...reader.rows().slice(1)].map((row) => senderLabelOf(row, 'Ada'))).toEqual([
+    'Program via Ada',
+    'Program via Ada',
+    'Program “CI” via Ada',
+    'Ada',
+  ]);
+  reader.follower.close();
+  const name = Buffer.from('Alertmanager');
+  const file = readFileSync(join(folder, VIEW_FILE));
+  expect([file.includes(name), file.includes(name.toString('hex'))]).toEqual([false, false]);
 });
 
 test('texts are found in every language', async () => {

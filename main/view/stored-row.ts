@@ -168,9 +168,9 @@ function jsonOf(fields: object): string | null {
   return Object.keys(fields).length === 0 ? null : JSON.stringify(toFormat(fields, MORE_NAMES));
 }
 
-function fieldsIn(more: string): object {
+function fieldsIn(more: string, kind: number): object {
   const {
-    isByProgram: _,
+    isByProgram,
     mayBeRoot: __,
     protocol,
     ...fields
@@ -180,7 +180,8 @@ function fieldsIn(more: string): object {
     readonly protocol?: object;
   };
   const summary = protocol && { protocolEventsBefore: fromFormat(protocol, SUMMARY_NAMES) };
-  return { ...fromFormat(fields, MORE_NAMES), ...summary };
+  const mark = isByProgram && kind !== TEXT_ROW && { isByProgram };
+  return { ...fromFormat(fields, MORE_NAMES), ...summary, ...mark };
 }
 
 export function rowOf(stored: StoredRow): Row {
@@ -206,7 +207,7 @@ export function rowOf(stored: StoredRow): Row {
     author: readKey(author, 0),
     writtenAt: sentAt,
     protocolEventsBefore: null,
-    ...(more !== null && fieldsIn(more)),
+    ...(more !== null && fieldsIn(more, kind)),
     ...(topic !== null && { topic }),
     ...(movedAt !== null && kind !== ERASED_ROW && { movedAt }),
     ...(root !== null && { threadRoot: idOf(root) }),

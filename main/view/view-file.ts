@@ -19,7 +19,7 @@ import { VOCABULARY_LAYOUT } from './search/vocabulary-table.ts';
 export const VIEW_FILE = 'view.db';
 
 /** Version of the schema and of the fold. A view with another version is rebuilt, and keeps only its times (carried-times.ts). */
-const VERSION = 30;
+const VERSION = 31;
 
 /** Page cache, KiB. */
 const CACHE_KIB = 8_192;
@@ -53,6 +53,7 @@ CREATE VIRTUAL TABLE words USING fts5 (
   text, who, has, content = '', columnsize = 0, prefix = '1 2', tokenize = 'ascii'
 );
 INSERT INTO words (words, rank) VALUES ('secure-delete', 1), ('hashsize', ${WORDS_BYTES});
+CREATE VIRTUAL TABLE word_terms USING fts5vocab (words, row);
 -- Indexes of the first and the last row that was written on a day, days since 1970. Rows stand in the order of their
 -- numbers: a message may be final long after it was written.
 CREATE TABLE days (day INTEGER PRIMARY KEY, first INTEGER NOT NULL, last INTEGER NOT NULL) STRICT;

@@ -8,7 +8,7 @@ import type { DecodedMessage, Payload, PayloadOfKind } from '../record/payload.t
 import { withoutDateLine } from '../record/schedule.ts';
 import { type Barred, isRewording } from '../topic-rights.ts';
 import { listWithSchedules } from './events.ts';
-import { isMessageRow, type MessageRowContent, type Row } from './row.ts';
+import { isMessageRow, type MessageRowContent, type ProgramMark, type Row } from './row.ts';
 import { listAfter, type ListEvent, type MemberLeftEvent } from './seats.ts';
 
 /**
@@ -98,7 +98,7 @@ export function contentAfterChanges(
   }
   if (current.kind !== 'text') return current;
   const hiddenBy = hiderAfter(changes);
-  if (hiddenBy !== null) return { kind: 'hidden', by: hiddenBy };
+  if (hiddenBy !== null) return { kind: 'hidden', by: hiddenBy, ...programMarkOf(current) };
   if (current.list) {
     const steps = changes.filter(isListEvent);
     const list = listWithSchedules(listAfter(current.list, author, steps), author, steps);
@@ -170,9 +170,11 @@ function applyAuthorChange(
   change: ChangeOfKind<AuthorChangeKind>,
 ): MessageRowContent {
   if (change.kind === 'deletion' && change.asAdmin === true)
-    return content.kind === 'erased' ? content : { kind: 'erased', by: change.author };
+    return content.kind === 'erased'
+      ? content
+      : { kind: 'erased', by: change.author, ...programMarkOf(content) };
   if (change.author !== author) return content;
-  if (change.kind === 'deletion') return { kind: 'erased' };
+  if (change.kind === 'deletion') return { kind: 'erased', ...programMarkOf(content) };
   if (content.kind !== 'text') return content;
   if (change.kind === 'link-preview') return { ...content, linkPreview: change.preview };
   if (change.kind === 'reduced-picture')
@@ -182,6 +184,12 @@ function applyAuthorChange(
   const { mentions: _, ...others } = content;
   const { mentions, text } = change;
   return { ...others, text, isEdited: true, ...(mentions !== undefined && { mentions }) };
+}
+
+function programMarkOf(content: MessageRowContent): ProgramMark {
+  const isByProgram =
+    content.kind === 'text' ? content.program !== undefined : 'isByProgram' in content;
+  return isByProgram ? { isByProgram } : {};
 }
 
 /** The people who reacted with each emoji, in order. */

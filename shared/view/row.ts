@@ -126,9 +126,15 @@ export type MessageRowContent =
       /** Set if the text is the notice of an event's change. */
       readonly announces?: AnnouncedChange;
     })
-  | PayloadOfKind<'erased' | 'unknown'>
+  | PayloadOfKind<'unknown'>
+  | (PayloadOfKind<'erased'> & ProgramMark)
   /** Hidden by an admin. The row omits the text, so that nothing can display it. */
-  | { readonly kind: 'hidden'; readonly by: PersonKey };
+  | ({ readonly kind: 'hidden'; readonly by: PersonKey } & ProgramMark);
+
+/** What stays of a program's name. A tombstone lacks it, so a deleted message has it only in a view that had the text. */
+export interface ProgramMark {
+  readonly isByProgram?: true;
+}
 
 /** Whether a row is a message, and not a change in the group. */
 export function isMessageRow(row: Row): row is Extract<Row, Pick<MessageRowContent, 'kind'>> {

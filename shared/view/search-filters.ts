@@ -33,8 +33,10 @@ export function searchFilterOf(
   if (isEmptySearch(wanted) || JUMP_QUERY.test(asciiDigits(query))) return null;
   const { after, before, from, has, hasLink } = wanted;
   const topics = matchingTopicIds(wanted, allTopics);
+  const isFrom = ({ author, program }: TextRow, part: string): boolean =>
+    nameMatches(nameOf(author), part) || (program !== undefined && nameMatches(program, part));
   return (row) =>
-    (from.length === 0 || from.some((part) => nameMatches(nameOf(row.author), part))) &&
+    (from.length === 0 || from.some((part) => isFrom(row, part))) &&
     (after === null || row.writtenAt >= startOf(after)) &&
     (before === null || row.writtenAt < startOf(before)) &&
     (has.length === 0 || has.some((kind) => kind === attachmentKindOf(row))) &&

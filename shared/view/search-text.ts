@@ -19,7 +19,7 @@ export type AttachmentKind = Media | 'list';
 export interface ParsedSearch {
   /** All terms must match. */
   readonly words: readonly SearchTerm[];
-  /** Parts of author names; any may match. */
+  /** Parts of the names of authors and programs; any may match. */
   readonly from: readonly string[];
   /** Parts of topic names; any may match. */
   readonly topics: readonly string[];

@@ -3,6 +3,7 @@ import type { SqlDatabase } from '#platform/sql';
 import type { TopicView } from '../../../shared/model.ts';
 import type { DisplayNames } from '../../../shared/names.ts';
 import { containsUrl } from '../../../shared/record/link-preview.ts';
+import { decodeUtf8, encodeUtf8 } from '../../../shared/protocol/wire/utf8.ts';
 import { DAY_MS } from '../../../shared/util/durations.ts';
 import type { RowIndex } from '../../../shared/view/row.ts';
 import {
@@ -11,6 +12,7 @@ import {
   type ParsedSearch,
   attachmentKindOf,
   matchingTopicIds,
+  nameMatches,
 } from '../../../shared/view/search-text.ts';
 import { bytesOfHex, hexOf } from '../../util/bytes.ts';
 import { wallNow } from '../../util/clock.ts';
@@ -21,6 +23,7 @@ import {
   COLUMNS,
   keyBytes,
   linkPreviewOf,
+  payloadIn,
   type StoredRow,
   TEXT_ROW,
   textOf,
@@ -64,11 +67,8 @@ export class SearchIndex {
     wanted: ParsedSearch,
     { before, hidden, limit, people, topics }: SearchScope,
   ): readonly StoredRow[] {
-    const query = ftsQueryFor(
-      wanted,
-      people,
-      (part, wordsMax) => this.#vocabulary.wordsContaining(part, wordsMax),
-      (key) => authorToken((this.#sql.numberOf.get(keyBytes(key)) as number | undefined) ?? 0),
+    const query = ftsQueryFor(wanted, this.#authorTokens(wanted.from, people), (part, wordsMax) =>
+      this.#vocabulary.wordsContaining(part, wordsMax),
     );
     if (query === null) return [];
     const { match, since, until } = query;
@@ -90,6 +90,17 @@ export class SearchIndex {
       ...(this.#sql.matching.all(match, from, limit) as RowIndex[]),
       ...(this.#sql.rowsFrom.all(Math.max(from, this.#indexedUpTo() + 1), limit) as RowIndex[]),
     ];
+  }
+
+  /** The tokens of the people and programs whose names match one of these parts. */
+  #authorTokens(parts: readonly string[], people: DisplayNames): readonly string[] {
+    if (parts.length === 0) return [];
+    const isWanted = (name: string): boolean => parts.some((part) => nameMatches(name, part));
+    const numbers = [...people]
+      .filter(([, name]) => isWanted(name))
+      .map(([key]) => (this.#sql.numberOf.get(keyBytes(key)) as number | undefined) ?? 0);
+    const programs = this.#sql.programTokens.all() as string[];
+    return [...numbers.map(authorToken), ...programs.filter((one) => isWanted(programIn(one)))];
   }
 
   /** The first row written at or after this time; null if there is none. */
@@ -155,11 +166,14 @@ type TextColumns = [
   edit: Uint8Array | null,
   linkPreviewBody: Uint8Array | null,
   addedLabels: string | null,
+  isByProgram: 1 | null,
 ];
 
 /** A text's row in the FTS5 index. The index is contentless, so a delete must supply the same values again. */
 function wordsToIndex(columns: TextColumns): [RowIndex, string, string, string] {
-  const [rowIndex, author, body, edit, linkPreviewBody, labels] = columns;
+  const [rowIndex, author, body, edit, linkPreviewBody, labels, isByProgram] = columns;
+  const payload = isByProgram === null ? null : payloadIn(body);
+  const program = payload?.kind === 'text' ? payload.program : undefined;
   const attachments = attachmentsInBody(body);
   const linkPreview = linkPreviewBody === null ? undefined : linkPreviewOf(linkPreviewBody);
   const text = textOf(edit ?? body);
@@ -169,7 +183,7 @@ function wordsToIndex(columns: TextColumns): [RowIndex, string, string, string] 
   return [
     rowIndex,
     normalizeForSearch(all),
-    authorToken(author),
+    program === undefined ? authorToken(author) : `${authorToken(author)} ${programToken(program)}`,
     attachmentKindOf(attachments) ?? '',
   ];
 }
@@ -179,13 +193,25 @@ function authorToken(number: number): string {
   return number.toString(36);
 }
 
+/** Begins a program's token. No word of a text has this character. */
+const PROGRAM_SIGN = '§';
+
+/** The token holds the whole name, so no table has to keep a name after its last message is erased. */
+function programToken(name: string): string {
+  return PROGRAM_SIGN + hexOf(encodeUtf8(name));
+}
+
+function programIn(token: string): string {
+  return decodeUtf8(bytesOfHex(token.slice(PROGRAM_SIGN.length))) ?? '';
+}
+
 /** Days since 1970. */
 function dayOf(time: number): number {
   return Math.floor(time / DAY_MS);
 }
 
 /** SQL for each text row, with its latest edit, link preview and added options. */
-const TEXTS = `SELECT place, author_number, body, ${LAST_BODIES}, ${ADDED_LABELS} FROM rows WHERE kind = ${TEXT_ROW}`;
+const TEXTS = `SELECT place, author_number, body, ${LAST_BODIES}, ${ADDED_LABELS}, more ->> 'isByProgram' FROM rows WHERE kind = ${TEXT_ROW}`;
 
 /** Restricts a search to its topics, if it names any, and excludes rows with a pending hiding. */
 const IS_SEARCHED = `(@topics IS NULL OR ${TOPIC} IN (SELECT value FROM json_each(@topics)))
@@ -234,6 +260,11 @@ function prepare(db: SqlDatabase) {
          ORDER BY words.rowid DESC LIMIT ?`,
       )
       .raw(),
+    programTokens: db
+      .prepare(
+        `SELECT term FROM word_terms WHERE term > '${PROGRAM_SIGN}' AND term < '${PROGRAM_SIGN}g'`,
+      )
+      .pluck(),
     numberOf: db.prepare('SELECT number FROM authors WHERE key = ?').pluck(),
     texts: db.prepare(`${TEXTS} AND place BETWEEN ? AND ? ORDER BY place`).raw(),
     text: db.prepare(`${TEXTS} AND id = ?`).raw(),

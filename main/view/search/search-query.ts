@@ -1,9 +1,7 @@
 /** Translates a parsed search into an FTS5 query and a time range. */
-import { type DeviceOrPersonKey, type Seq, TIME_MAX } from '../../../shared/model.ts';
-import type { DisplayNames } from '../../../shared/names.ts';
+import { type Seq, TIME_MAX } from '../../../shared/model.ts';
 import { asciiDigits } from '../../../shared/util/digits.ts';
 import {
-  nameMatches,
   isEmptySearch,
   LINK_PARTS,
   substringOfTerm,
@@ -26,17 +24,13 @@ const WORDS_MAX = 500;
 /** Returns up to `limit` words that contain `part` but don't begin with it. */
 type FindWords = (part: string, limit: number) => readonly string[];
 
-/** Null if nothing can match: the search is empty, or no name matches its `from:` filter. */
+/** Null if nothing can match: the search is empty, or its `from:` filter has no `authors`, which are tokens of the column `who`. */
 export function ftsQueryFor(
   wanted: ParsedSearch,
-  people: DisplayNames,
+  authors: readonly string[],
   findWords: FindWords,
-  tokenOf: (author: DeviceOrPersonKey) => string,
 ): SearchQuery | null {
   const { after, before, from, has, words } = wanted;
-  const authors = [...people].flatMap(([key, name]) =>
-    from.some((beginning) => nameMatches(name, beginning)) ? [tokenOf(key)] : [],
-  );
   if (from.length > 0 && authors.length === 0) return null;
   if (isEmptySearch(wanted)) return null;
   const limit = Math.ceil(WORDS_MAX / words.length);

@@ -9,7 +9,7 @@ export function ProgramName(props: { readonly name: string; readonly member: Per
   const member = useChat(({ status }) => authorName(status, props.member));
   return (
     <>
-      <bdi className="program-name truncate">{sanitizeLine(props.name)}</bdi>
+      {props.name !== '' && <bdi className="program-name truncate">{sanitizeLine(props.name)}</bdi>}
       <span className="program-mark">{t.message.program.mark}</span>
       <span className="program-via truncate">{t.message.program.via(member)}</span>
     </>

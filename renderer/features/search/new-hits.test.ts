@@ -31,6 +31,13 @@ test.each([
   expect(ids).toEqual(found.map((index) => waiting[index]?.id));
 });
 
+test('from: finds a program by its name', () => {
+  const rows = [textRow(1, { program: 'Alertmanager' }), textRow(2)];
+  const conversation = conversationFromSnapshot(conversationOf(rows), []);
+  const found = findNewHits({ ...state, conversation }, 'from:alert', 0);
+  expect(found.map(({ row }) => row.id)).toEqual(['m1']);
+});
+
 test('finds messages that became final since the last search, newest first', () => {
   const rows = [1, 2, 3, 4].map((seq) => textRow(seq, { text: seq === 3 ? 'lake' : 'a pot' }));
   const conversation = conversationFromSnapshot(conversationOf(rows), waiting.slice(0, 1));

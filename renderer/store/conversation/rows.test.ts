@@ -105,6 +105,7 @@ describe('groups of rows', () => {
       textRow(4, { author: keyOf(3), writtenAt: SAMPLE_NOW + 3_600_000 }),
       joinedRow(5, [3]),
       textRow(6, { author: keyOf(3) }),
+      ...[7, 8].map((seq) => textRow(seq, { author: keyOf(3), program: 'CI' })),
     ]),
     [],
   );
@@ -115,6 +116,8 @@ describe('groups of rows', () => {
     [4, false],
     [5, false],
     [6, false],
+    [7, false],
+    [8, false],
   ])('row %i continues the group: %s', (rowIndex, expected) => {
     const above = rowIndex === 1 ? null : rowAt(conversation, rowIndex - 1);
     expect(continuesAuthorRun(rowAt(conversation, rowIndex), above)).toBe(expected);

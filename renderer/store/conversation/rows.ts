@@ -325,13 +325,14 @@ function rowIndexesOn(page: number): readonly RowIndex[] {
 /** An author's consecutive rows within this interval are grouped. */
 const ROW_GROUPING_WINDOW_MS = 5 * 60_000;
 
-/** Whether a row is grouped with the row above, and so omits the author's name. */
+/** Whether a row is grouped with the row above, and so omits the author's name. Each report of a program stands alone. */
 export function continuesAuthorRun(row: ShownRow, above: ShownRow | null): boolean {
   return (
     row.kind === 'message' &&
     above?.kind === 'message' &&
     row.author === above.author &&
-    programOf(row) === programOf(above) &&
+    programOf(row) === undefined &&
+    programOf(above) === undefined &&
     row.topic === above.topic &&
     Math.abs(row.writtenAt - above.writtenAt) <= ROW_GROUPING_WINDOW_MS
   );

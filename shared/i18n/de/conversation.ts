@@ -101,6 +101,7 @@ export const conversation = {
       mark: 'Programm',
       short: (name: string) => `Programm „${name}“`,
       via: (member: string) => `über ${member}`,
+      unnamed: (member: string) => `Programm über ${member}`,
       label: (name: string, member: string) => `Programm „${name}“ über ${member}`,
     },
     answersAloud: 'Antwort auf',
@@ -248,6 +249,7 @@ export const conversation = {
       title: (name: string) => `„${name}“ als Nachricht senden?`,
       words:
         'Das ist ein Befehl für Lockstep im Terminal. Hier bewirkt er nichts, und alle in diesem Chat würden ihn lesen.',
+      unknown: 'Lockstep kann das nicht als Befehl ausführen. Alle in diesem Chat würden es lesen.',
       send: 'Als Nachricht senden',
       keep: 'Nicht senden',
     },

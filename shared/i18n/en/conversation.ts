@@ -100,6 +100,7 @@ export const conversation = {
       mark: 'Program',
       short: (name: string) => `Program “${name}”`,
       via: (member: string) => `via ${member}`,
+      unnamed: (member: string) => `Program via ${member}`,
       label: (name: string, member: string) => `Program “${name}” via ${member}`,
     },
     answersAloud: 'Answers',
@@ -254,6 +255,7 @@ export const conversation = {
       title: (name: string) => `Send “${name}” as a message?`,
       words:
         'This is a command of Lockstep’s terminal program. Here it does nothing, and everybody in this chat would read it.',
+      unknown: 'Lockstep can’t do this as a command. Everybody in this chat would read it.',
       send: 'Send as a message',
       keep: 'Don’t send',
     },
