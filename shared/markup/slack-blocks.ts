@@ -1,5 +1,6 @@
 /** Reads what a Slack message shows, from its `text`, Block Kit `blocks` and legacy `attachments`. It accepts any JSON value. Pure. */
 import { resultCircleOf } from './result-circle.ts';
+import { withEmoji } from './shortcodes.ts';
 import {
   decodeEntities,
   linkSpan,
@@ -7,7 +8,6 @@ import {
   type SlackLine,
   type SlackNames,
   type SlackSpan,
-  withEmoji,
 } from './slack-mrkdwn.ts';
 
 export type JsonFields = Readonly<Partial<Record<string, unknown>>>;

@@ -1,6 +1,6 @@
 /** Parses Slack's mrkdwn (docs.slack.dev/messaging/formatting-message-text) into lines of styled spans, in linear time. Pure. */
-import SHORTCODES from 'emojibase-data/en/shortcodes/iamcal.json' with { type: 'json' };
-import { lazy } from '../util/lazy.ts';
+import { withEmoji } from './shortcodes.ts';
+import { SHORTCODE } from './word-boundaries.ts';
 
 /** The name of a user, channel or user group by its id, such as `U024BE7LH`. */
 export type SlackNames = (id: string) => string | undefined;
@@ -22,8 +22,6 @@ export type SlackLine =
 const CONTROL = String.raw`<((?:[@#][A-Z\d]+(?=[|>])|![a-z]|[a-zA-Z][a-zA-Z+.-]{1,20}:(?![\s:]))[^<>\n]*)>`;
 const CONTROLS = new RegExp(CONTROL, 'g');
 const BARE_URL = String.raw`\bhttps?://[^\s<>\x60]*[^\s<>\x60*_~]`;
-const SHORTCODE = String.raw`(?<![a-zA-Z\d]):[\w+-]{1,60}:(?![a-zA-Z\d])`;
-const SHORTCODES_IN_TEXT = new RegExp(SHORTCODE, 'g');
 const UNFORMATTED = new RegExp(`${CONTROL}|(${BARE_URL})`, 'g');
 const FORMATTED = new RegExp(
   String.raw`${CONTROL}|(${BARE_URL})|\x60([^\x60]+)\x60|${SHORTCODE}|\*+|_+|~+`,
@@ -126,23 +124,4 @@ export function linkSpan(url: string, label: string): SlackSpan {
 /** Slack escapes only these three characters. */
 export function decodeEntities(text: string): string {
   return text.replaceAll('&lt;', '<').replaceAll('&gt;', '>').replaceAll('&amp;', '&');
-}
-
-const emojiByName = lazy(() => {
-  const entries = Object.entries(SHORTCODES).flatMap(([hexcode, shortcodes]) => {
-    const emoji = String.fromCodePoint(
-      ...hexcode.split('-').map((hex) => Number.parseInt(hex, 16)),
-    );
-    // The table omits the selector that makes a symbol such as ⚠ an emoji.
-    const shown = /^\P{Emoji_Presentation}$/u.test(emoji) ? `${emoji}\uFE0F` : emoji;
-    return [shortcodes].flat().map((name) => [name, shown] as const);
-  });
-  return new Map(entries);
-});
-
-/** Replaces `:name:`. A workspace's own emoji keeps its name, and so does the middle of `1:100:5`. */
-export function withEmoji(text: string): string {
-  return text
-    .replaceAll(SHORTCODES_IN_TEXT, (typed) => emojiByName().get(typed.slice(1, -1)) ?? typed)
-    .replaceAll(/\uFE0F(?=\p{Emoji_Modifier})/gu, '');
 }

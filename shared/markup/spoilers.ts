@@ -3,7 +3,7 @@
  * that cuts a message first converts it to the *marked form*: `||` U+2063, the hidden text, U+2064 `||`, for each line. Archives, and
  * messages that released builds have stored, are in that form already. Pure.
  */
-import { BLOCK_CANDIDATE, INLINE_CANDIDATE, isBlockFormula, isInlineFormula } from './formulas.ts';
+import { replacerOutsideLiterals } from './literals.ts';
 import { truncateToLength } from './truncate.ts';
 
 const SPOILER_OPEN = '||\u2063';
@@ -12,21 +12,8 @@ const SPOILER_CLOSE = '\u2064||';
 /** A spoiler without its closing mark ends with its line, so truncating a text uncovers nothing. */
 const MARKED = /\|\|\u2063([^\n\r\u2064]*)(?:\u2064\|{0,2})?/gu;
 
-/** Code, formulas and URLs, which {@link TYPED} matches in order to skip them. */
-const LITERAL = [
-  // A code block, closed or not.
-  String.raw`^(?:> ?)* {0,3}(?<fence>\x60{3,})[^\x60\n]*$[^]*?(?:^(?:> ?)* {0,3}\k<fence>\x60* *$|(?![^]))`,
-  `(?<block>${BLOCK_CANDIDATE})`,
-  `(?<inline>${INLINE_CANDIDATE})`,
-  String.raw`(?<!\x60)(?<ticks>\x60+)(?!\x60)[^\n]*?(?<!\x60)\k<ticks>(?!\x60)`,
-  String.raw`https?://\S+`,
-].join('|');
-
 /** No whitespace may follow the opening `||`, so `a || b || c` has no spoiler. */
-const TYPED = new RegExp(
-  String.raw`${LITERAL}|\|\|(?<words>(?![\s|])(?:[^|]|\|(?!\|))+)\|\|`,
-  'gmu',
-);
+const replaceTyped = replacerOutsideLiterals(String.raw`\|\|(?![\s|])(?:[^|]|\|(?!\|))+\|\|`);
 
 /** The quote and list markers of a line, and the rest of it. */
 export const LINE_PARTS = /^((?:>+ )*[ \t]*(?:(?:[-*+•]|\d{1,9}[.)]) +)?)([^]*)$/u;
@@ -75,19 +62,7 @@ export function withoutSpoilerMarks(text: string): string {
 }
 
 function markTyped(text: string): string {
-  let [marked, at] = ['', 0];
-  TYPED.lastIndex = 0;
-  for (let match; (match = TYPED.exec(text)) !== null;) {
-    const { block, inline, words } = match.groups ?? {};
-    const isNoFormula =
-      (block !== undefined && !isBlockFormula(block)) ||
-      (inline !== undefined && !isInlineFormula(text, match.index, TYPED.lastIndex));
-    if (isNoFormula) TYPED.lastIndex = match.index + 1;
-    if (words === undefined) continue;
-    marked += text.slice(at, match.index) + asMultilineSpoiler(words);
-    at = TYPED.lastIndex;
-  }
-  return marked + text.slice(at);
+  return replaceTyped(text, (spoiler) => asMultilineSpoiler(spoiler.slice(2, -2)));
 }
 
 /** The quote and list markers of continuation lines stay outside, so that the quote or list continues. */

@@ -32,3 +32,6 @@ export function wordEndAfter(last: string): string {
   const isSpaceless = new RegExp(`[${SPACELESS_OR_HANGUL}]$`, 'u').test(last);
   return isSpaceless ? String.raw`(?!\p{M})` : String.raw`(?!\p{M}|${IN_WORD})`;
 }
+
+/** What may be an emoji's name, such as `:+1:`. The middle of `1:100:5` is none. */
+export const SHORTCODE = String.raw`(?<![a-zA-Z\d]):[\w+-]{1,60}:(?![a-zA-Z\d])`;

@@ -71,3 +71,8 @@ test.each([
 test.each(['ada@zo', 'example.org/@zo'])('%s starts no mention', (typed) => {
   expect(completionQueryIn(typed)).toBeNull();
 });
+
+test('no emoji is suggested in code, where its closing colon would replace it', () => {
+  const kinds = ['`:tada', '```\n:tada', '`a` :tada'].map((text) => completionQueryIn(text)?.kind);
+  expect(kinds).toEqual([undefined, undefined, 'emoji']);
+});

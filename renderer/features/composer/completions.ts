@@ -54,6 +54,8 @@ const TRIGGERS = [
 export function completionQueryIn(text: string): CompletionQuery | null {
   for (const [kind, trigger] of TRIGGERS) {
     const found = trigger.exec(text);
+    // An odd number of backtick runs leaves code open.
+    if (found !== null && kind === 'emoji' && text.split(/`+/).length % 2 === 0) return null;
     if (found !== null) return { kind, from: found.index, typed: (found[1] ?? '').toLowerCase() };
   }
   return null;

@@ -144,6 +144,21 @@ test('a leading slash suggests commands, and other text with one is sent unchang
   });
 });
 
+test('Slack’s habits are translated, also if Enter comes before the shortcodes, and its commands ask', async () => {
+  const fake = createFakeBridge({ snapshot: conversation });
+  renderApp(fake);
+  const composer = await field();
+  const sent = () =>
+    fake.requests.flatMap(({ args, name }) => (name === 'sendText' ? args.text : []));
+  fireEvent.change(composer, { target: { value: '@here done :+1: `:x:`' } });
+  fireEvent.keyDown(composer, { key: 'Enter' });
+  fireEvent.keyDown(composer, { key: 'Enter' });
+  await expect.poll(sent).toEqual(['@all done 👍 `:x:`']);
+  await userEvent.type(composer, '/remind me tomorrow{Enter}');
+  await screen.findByRole('dialog', { name: 'Send “/remind” as a message?' });
+  expect([sent().length, composer.value]).toEqual([1, '/remind me tomorrow']);
+});
+
 describe('keys typed outside the composer', () => {
   test('go to the composer, including the first', async () => {
     renderApp(createFakeBridge({ snapshot: { ...conversation, draft: 'So ' } }));

@@ -1,7 +1,8 @@
-/** The question before a line is sent that the terminal would take for a command. */
+/** The question before a text is sent that begins like a command. */
 import { type ReactNode, useState } from 'react';
 import { t } from '../../../shared/i18n/texts.ts';
-import { terminalCommandIn } from '../../store/composer/typed-commands.ts';
+import { isTerminalCommand } from '../../../shared/terminal-commands.ts';
+import { commandIn } from '../../store/composer/typed-commands.ts';
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx';
 
 interface CommandQuestion {
@@ -24,11 +25,11 @@ export function useCommandQuestion(text: string, send: () => void): CommandQuest
       onConfirm={send}
       onClose={() => setAsked(null)}
     >
-      <p>{texts.words}</p>
+      <p>{isTerminalCommand(asked) ? texts.words : texts.unknown}</p>
     </ConfirmDialog>
   );
   function sendOrAsk(): void {
-    const command = terminalCommandIn(text);
+    const command = commandIn(text);
     if (command === null) send();
     else setAsked(command);
   }

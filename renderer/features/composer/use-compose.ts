@@ -8,6 +8,7 @@ import { isCommandEnabled } from '../../store/ui-commands.ts';
 import { previewIn, useLinkPreview } from '../link-preview/use-link-preview.ts';
 import { parseListCommand } from '../lists/list-draft.ts';
 import { useCommandQuestion } from './use-command-question.tsx';
+import { useTranslatedSend } from './use-translated-send.ts';
 
 /** Threshold above which the composer shows the text's size and the limit, in bytes. */
 export const LENGTH_WARNING_BYTES = TEXT_BYTES_MAX * 0.9;
@@ -26,10 +27,12 @@ export function useCompose(place: Place, hasFiles: boolean, onSend?: () => void)
     const counterpart = counterpartOf(text);
     return counterpart !== null && isCommandEnabled(state, counterpart) ? counterpart : null;
   });
-  const { question, sendOrAsk } = useCommandQuestion(text, () => {
+  const submit = useTranslatedSend(text, edit?.text, (message) => {
+    if (edit !== null) return void actions.saveEdit(place, message);
     onSend?.();
-    void actions.sendDraft(place, text, previewIn(link));
+    void actions.sendDraft(place, message, previewIn(link));
   });
+  const { question, sendOrAsk } = useCommandQuestion(text, submit);
 
   function send(): void {
     if (text.trim() === '' && (edit !== null || !hasFiles)) {
@@ -48,7 +51,7 @@ export function useCompose(place: Place, hasFiles: boolean, onSend?: () => void)
     } else if (bytes > TEXT_BYTES_MAX) {
       actions.showDraftError(place, t.errors.tooLong(bytes, TEXT_BYTES_MAX));
     } else if (edit === null) sendOrAsk();
-    else void actions.saveEdit(place, text);
+    else submit();
   }
 
   const { error, submitted, target: draftTarget } = draft;

@@ -1,4 +1,4 @@
-/** What a window makes of a line that the terminal would take for a command. Pure. */
+/** What a window makes of a line that the terminal or another chat app would take for a command. Pure. */
 import { isTerminalCommand, type TerminalCommand } from '../../../shared/terminal-commands.ts';
 import type { UiCommand } from '../../../shared/ui-commands.ts';
 import type { DialogState } from '../chat-state.ts';
@@ -30,6 +30,16 @@ const COUNTERPARTS: Readonly<Partial<Record<TerminalCommand, UiCommand>>> = {
 export function terminalCommandIn(text: string): TerminalCommand | null {
   const [, name = ''] = /^(\S+)[^\n]*$/.exec(text.trim().toLowerCase()) ?? [];
   return isTerminalCommand(name) ? name : null;
+}
+
+/** People name these folders in sentences, as in “/tmp is full”. */
+const ROOT_FOLDER =
+  /^\/(?:bin|boot|data|dev|etc|home|lib|media|mnt|opt|proc|root|scratch|srv|sys|tmp|usr|var)$/;
+
+/** The first word of a text that begins like a command of any chat app, such as `/remind`; null for any other text. */
+export function commandIn(text: string): string | null {
+  const [name = null] = /^\/\p{L}[\p{L}\d_-]+(?!\S)/u.exec(text.trim().toLowerCase()) ?? [];
+  return name === null || ROOT_FOLDER.test(name) ? null : name;
 }
 
 /** Null unless the text is a terminal's command and nothing else, and a window has one that does the same. */
