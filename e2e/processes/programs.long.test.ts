@@ -1,6 +1,13 @@
 /** `lockstep send`, `lockstep hook` and `--program`, with real processes. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, mkdirSync, readdirSync, readFileSync, utimesSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { expect, onTestFinished, test } from 'vitest';
 import { temporaryFolder } from '../../main/peer/testing/peers.ts';
@@ -127,10 +134,12 @@ test('send posts once with or without a running peer, prints no history, and tak
   const { ada, home, program, run } = await adaAndProgram();
   await ada.say({ cmd: 'send', text: 'private' });
   const sent = { code: 0, stdout: 'Sent.\n', stderr: '' };
-  expect(await run(1, ['send', '--topic', 'Builds'], '\u001b[31mred\u001b[0m\r\nline\r\n')).toEqual({
-    ...sent,
-    stderr: 'The group had no topic "Builds", so it was opened.\n',
-  });
+  expect(await run(1, ['send', '--topic', 'Builds'], '\u001b[31mred\u001b[0m\r\nline\r\n')).toEqual(
+    {
+      ...sent,
+      stderr: 'The group had no topic "Builds", so it was opened.\n',
+    },
+  );
   await quit(program);
   await ada.statusWhere('one voter', ({ voters }) => voters.length === 1);
   const before = ada.final.length;
@@ -144,7 +153,14 @@ test('send posts once with or without a running peer, prints no history, and tak
   ]);
   expect(all).toEqual([sent, sent, sent, sent]);
   const { members, topics } = await ada.status();
-  expect(textsOf(ada).toSorted()).toEqual(['- second', '```\na  1\nb  2\n```', '```\nfirst\n```', 'private', 'red\nline', 'third']);
+  expect(textsOf(ada).toSorted()).toEqual([
+    '- second',
+    '```\na  1\nb  2\n```',
+    '```\nfirst\n```',
+    'private',
+    'red\nline',
+    'third',
+  ]);
   expect(topics).toHaveLength(1);
   expect(ada.final.find(({ text }) => text === 'red\nline').topic).toBe(topics[0].id);
   await ada.event('file', ({ here }) => here === 300_000);
@@ -194,25 +210,36 @@ test('a relay is enough for send, but not for a file that no server takes', asyn
   await expect.poll(() => textsOf(back)).toEqual(['by mail', 'file']);
 });
 
-test.runIf(has('root, ip and network namespaces'))('send hands over a file that is hidden from the peer, and leaves no copy', async () => {
-  const { home, run } = setUp();
-  const [data, hidden] = [join(home, '1'), temporaryFolder()];
-  writeFileSync(join(hidden, 'report.txt'), 'figures');
-  // As systemd does for `ProtectHome` and `PrivateTmp`.
-  const wrap = ['unshare', '--mount', 'sh', '-c', 'mount -t tmpfs none "$0" && exec "$@"', hidden];
-  const args = ['--json', '--data', data, '--id', '1', '--port', '0'];
-  const peer = new PeerProcess({ home, args, wrap });
-  onTestFinished(async () => void (await peer.kill()));
-  await peer.event('ready');
-  mkdirSync(join(data, 'sending-abandoned'));
-  utimesSync(join(data, 'sending-abandoned'), 0, 0);
-  const send = (name: string) => run(1, ['send', '--wait', '0', '--file', join(hidden, name), name]);
-  expect((await send('missing.txt')).stderr).toContain('Not sent: there is no file');
-  expect((await send('report.txt')).stderr).not.toContain('Not sent');
-  const { file } = await peer.until('the file', () => peer.final.find((one) => one.file));
-  expect(file).toMatchObject({ name: 'report.txt', size: 7 });
-  expect(readdirSync(data).filter((name) => name.startsWith('sending-'))).toEqual([]);
-});
+test.runIf(has('root, ip and network namespaces'))(
+  'send hands over a file that is hidden from the peer, and leaves no copy',
+  async () => {
+    const { home, run } = setUp();
+    const [data, hidden] = [join(home, '1'), temporaryFolder()];
+    writeFileSync(join(hidden, 'report.txt'), 'figures');
+    // As systemd does for `ProtectHome` and `PrivateTmp`.
+    const wrap = [
+      'unshare',
+      '--mount',
+      'sh',
+      '-c',
+      'mount -t tmpfs none "$0" && exec "$@"',
+      hidden,
+    ];
+    const args = ['--json', '--data', data, '--id', '1', '--port', '0'];
+    const peer = new PeerProcess({ home, args, wrap });
+    onTestFinished(async () => void (await peer.kill()));
+    await peer.event('ready');
+    mkdirSync(join(data, 'sending-abandoned'));
+    utimesSync(join(data, 'sending-abandoned'), 0, 0);
+    const send = (name: string) =>
+      run(1, ['send', '--wait', '0', '--file', join(hidden, name), name]);
+    expect((await send('missing.txt')).stderr).toContain('Not sent: there is no file');
+    expect((await send('report.txt')).stderr).not.toContain('Not sent');
+    const { file } = await peer.until('the file', () => peer.final.find((one) => one.file));
+    expect(file).toMatchObject({ name: 'report.txt', size: 7 });
+    expect(readdirSync(data).filter((name) => name.startsWith('sending-'))).toEqual([]);
+  },
+);
 
 test('send names the cause of bad input, and founds no group', async () => {
   const { home, run } = setUp();
