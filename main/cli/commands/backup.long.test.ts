@@ -103,6 +103,7 @@ test('a backup of a peer that keeps writing has its key, its files and all earli
   const { append, store } = await running(data, 50);
   for (const path of ['files.noindex/ab', 'files.noindex/ab.list', 'view.db', 'opened.noindex/x'])
     put(path);
+  put('sending-abc/report.pdf');
   answer(data);
   const backup = backUp([copy, '--data', data]);
   while ((await append()) < 60);

@@ -11,7 +11,7 @@ import { DAY_MS } from '../../../shared/util/durations.ts';
 import { err, ok, type Result } from '../../../shared/util/result.ts';
 import { becomeOwnerOf } from './folder-owner.ts';
 
-/** Begins the name of each copy's folder. */
+/** Begins the name of each copy's folder. A backup skips such a folder (main/backup/snapshot.ts). */
 const PREFIX = 'sending-';
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
