@@ -25,7 +25,8 @@ import { openLogDatabaseFile } from '../platform/sqlite/log-file.ts';
 import { markAsBackup } from './mark-as-backup.ts';
 
 /** Skipped in a group's folder: the database, which is copied separately, files that a peer recreates, and the temporary copies of `lockstep send`. */
-const NOT_COPIED = /^(?:lockstep\.(?:db|journal)|view\.db|peer\.(?:sock|pipe)|opened\.noindex|sending-)/;
+const NOT_COPIED =
+  /^(?:lockstep\.(?:db|journal)|view\.db|peer\.(?:sock|pipe)|opened\.noindex|sending-)/;
 
 interface CopyOptions {
   /** An entry of each group's folder that is left out. */

@@ -19,6 +19,7 @@ test.each([
   'Steps\n  - one\n  - two\n\tindented\n\ttoo',
   'one line  only',
   `@all the disk is full\n${DF}`,
+  `## Disks\n${DF}`,
   `**Disks**\n${DF}`,
   `[Disks](https://a.example)\n${DF}`,
   `Disks\n\`\`\`\n${DF}\n\`\`\``,

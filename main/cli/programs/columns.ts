@@ -24,7 +24,7 @@ function hasColumns(output: string): boolean {
   const lines = output.split('\n');
   if (lines.filter((line) => TAB_BETWEEN_CELLS.test(line)).length >= 2) return true;
   return lines.some((line, at) =>
-    line.matchAll(PADDED_CELL).some(({ 0: padded, 1: cell = '', index }) => {
+    [...line.matchAll(PADDED_CELL)].some(({ 0: padded, 1: cell = '', index }) => {
       const end = index + padded.length;
       const start = end - cell.length;
       return [lines[at - 1] ?? '', lines[at + 1] ?? ''].some(
@@ -38,7 +38,8 @@ function hasColumns(output: string): boolean {
 
 function isMarkup(node: TextNode): boolean {
   if (typeof node === 'string') return false;
-  if (/^(?:checkbox|pre|spoiler|strong|table)$/.test(node.tag)) return true;
-  const isLabelledLink = node.tag === 'a' && node.href?.endsWith(String(node.children[0])) !== true;
+  if (/^(?:checkbox|heading|pre|spoiler|strong|table)$/.test(node.tag)) return true;
+  const [label] = node.children;
+  const isLabelledLink = typeof label === 'string' && node.href?.endsWith(label) === false;
   return isLabelledLink || node.children.some(isMarkup);
 }

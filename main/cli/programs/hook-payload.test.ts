@@ -71,7 +71,11 @@ test.each([
   ['words', { text: 'word '.repeat(20_000) }, /^(?:word )+word$/],
   ['emoji', { text: '👩‍🔬'.repeat(20_000) }, /^(?:👩‍🔬)+$/u],
   ['markup that grows', { text: '$x$ '.repeat(15_000) }, /^(?:`\$x\$` )+`\$x\$`$/],
-  ['attachments', { attachments: Array(100_000).fill({ text: 'down' }) }, /^(?:down\n)+down$/],
+  [
+    'attachments',
+    { attachments: Array.from({ length: 100_000 }, () => ({ text: 'down' })) },
+    /^(?:down\n)+down$/,
+  ],
   ['a progress meter', { text: `Backup\n${'step\r'.repeat(100_000)}\nDone` }, /^Backup\nstep$/],
 ])('%s: the cut splits nothing', (_, payload, pattern) => {
   expect(pattern.test(keptOf(payload))).toBe(true);
