@@ -53,7 +53,9 @@ export const QUIET_HOURS = /^(?:(?:[01]\d|2[0-3]):[0-5]\d-(?:[01]\d|2[0-3]):[0-5
 /** No message rings in quiet hours, also not afterwards. */
 export function isQuiet(quietHours: string | undefined, now: number, zone: string): boolean {
   if (!quietHours) return false;
-  const [from = '', until = ''] = quietHours.split('-');
-  const time = new Date(wallTimeOf(now, zone)).toISOString().slice(11, 16);
+  const [from = 0, until = 0] = quietHours
+    .split('-')
+    .map((clock) => Number(clock.slice(0, 2)) * HOUR_MS + Number(clock.slice(3)) * 60_000);
+  const time = wallTimeOf(now, zone) % DAY_MS;
   return from <= until ? from <= time && time < until : from <= time || time < until;
 }

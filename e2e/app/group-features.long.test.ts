@@ -121,6 +121,33 @@ test('a topic shows its own messages, counts unread ones, and inserts a moved on
   expect(ada.complaints).toEqual([]);
 });
 
+test('of sixteen topics a starred one comes first and an unread one is in sight, and a message gets a reminder', async () => {
+  const { page } = ada;
+  const item = (name: string) => page.getByRole('menuitem', { name, exact: true });
+  const { peer: ben } = await startVoter(2, { name: 'Ben', inviteLink: await startGroup('Lab') });
+  for (let count = 1; count <= 16; count++)
+    valueOf(await ben.topics.getOrCreateTopic({ name: `Project ${count}` }));
+  await topic('Project 2').click({ button: 'right' });
+  await item(t.topics.star).click();
+  await expect.poll(() => page.locator('.topic-line bdi').first().innerText()).toBe('Project 2');
+  await topic('Project 2').click();
+  await ben.messages.sendText({ text: 'The draft is due', topic: { name: 'Project 16' } });
+  await topic(`Project 16 1 ${t.topics.unreadAloud}`).waitFor();
+  await ada.saveScreenshots('sixteen-topics');
+
+  await page.keyboard.press('Alt+Shift+ArrowDown');
+  await ada.conversation.getByText('The draft is due').click({ button: 'right' });
+  await item(t.bookmarks.remind.title).press('ArrowRight');
+  await ada.saveScreenshots('remind-menu');
+  await item(t.bookmarks.remind.atTime).press('Enter');
+  await page.getByLabel(t.bookmarks.remind.when).fill('2099-03-04T10:30');
+  expect(await axeViolations(ada)).toEqual([]);
+  await button(ada, t.common.save).click();
+  await ada.conversation.getByText(like(t.bookmarks.remind.mark(ANY))).waitFor();
+  await ada.saveScreenshots('reminder');
+  expect(ada.complaints).toEqual([]);
+});
+
 test('the sender sees that no member has her file, and closing asks first', async () => {
   // Without room, Ben downloads only what he asks for.
   const quota = new DiskQuota(() => 0);

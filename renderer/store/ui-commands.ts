@@ -154,15 +154,10 @@ export function createCommandRunner(
 ): (command: UiCommand) => void {
   const { chooseSettings, openDialog, openSearch, selectGroup, setNotificationLevel } = actions;
 
-  /** Selects a group and closes any dialog, which would cover it. */
-  function show(group: GroupRef | null): void {
+  /** Closes any dialog, which would cover the place. */
+  function show(place: GroupOrTopic): void {
     openDialog(null);
-    void selectGroup({ group });
-  }
-
-  function showTopic(topic: TopicId | null): void {
-    openDialog(null);
-    void actions.selectTopic({ topic });
+    void ('group' in place ? selectGroup(place) : actions.selectTopic(place));
   }
 
   return (command) => {
@@ -188,23 +183,14 @@ export function createCommandRunner(
         openDialog({ kind: command });
         return;
       case 'new-group':
-        show(null);
+        show({ group: null });
         return;
       case 'next-group':
-      case 'previous-group': {
-        const step = command === 'next-group' ? 1 : -1;
-        const topic = adjacentTopic(state, step);
-        if (topic === undefined) show(adjacentGroup(state.app, step));
-        else showTopic(topic);
-        return;
-      }
-      case 'next-unread': {
-        const group = nextUnread(state);
-        const topic = nextUnreadTopic(state, group === null);
-        if (topic === undefined) show(group);
-        else showTopic(topic);
-        return;
-      }
+        return show(adjacentPlace(state, 1));
+      case 'previous-group':
+        return show(adjacentPlace(state, -1));
+      case 'next-unread':
+        return show(nextUnreadPlace(state));
       case 'search':
         openSearch();
         return;
@@ -254,6 +240,20 @@ export function createCommandRunner(
         openDialog({ kind: command });
     }
   };
+}
+
+type GroupOrTopic = { readonly group: GroupRef | null } | { readonly topic: TopicId | null };
+
+function adjacentPlace(state: ChatState, step: 1 | -1): GroupOrTopic {
+  const topic = adjacentTopic(state, step);
+  return topic === undefined ? { group: adjacentGroup(state.app, step) } : { topic };
+}
+
+/** The unread topics below come first, then the other groups, and then the topics above. */
+function nextUnreadPlace(state: ChatState): GroupOrTopic {
+  const group = nextUnread(state);
+  const topic = nextUnreadTopic(state, group === null);
+  return topic === undefined ? { group } : { topic };
 }
 
 /** The next or previous group outside the archive, wrapping around. */

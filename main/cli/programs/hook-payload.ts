@@ -8,6 +8,9 @@ import { parseJson } from '../../../shared/util/parse-json.ts';
 import { boundedPayloadOf } from './bounded-payload.ts';
 import { cutWithNotice } from './cut-text.ts';
 
+/** Escaping takes far longer than parsing. A longer body comes from a program, which writes valid JSON. */
+const LENIENT_LENGTH_MAX = 256 * 1024;
+
 export type HookPayload = Readonly<Partial<Record<string, unknown>>>;
 
 /** Slack's names for the whole channel. */
@@ -31,7 +34,7 @@ export function hookPayloadIn(body: Uint8Array): HookPayload | null {
 /** Like Slack, it takes the raw line breaks and tabs that shell scripts leave in strings. */
 function parseLeniently(json: string): unknown {
   const strict = parseJson(json);
-  if (strict !== undefined) return strict;
+  if (strict !== undefined || json.length > LENIENT_LENGTH_MAX) return strict;
   const escaped = json.replaceAll(/"[^"\\]*(?:\\[^][^"\\]*)*"?/g, (literal) =>
     literal.replaceAll(/[^ -\uffff]/g, (control) => JSON.stringify(control).slice(1, -1)),
   );

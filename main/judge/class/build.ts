@@ -37,7 +37,7 @@ export class Builder {
 
   /** The error is a text if it is the student's doing. */
   async build(
-    { companions, main }: Pick<Program, 'main' | 'companions'>,
+    { companions, main, spares }: Pick<Program, 'main' | 'companions' | 'spares'>,
     { files, folder, out }: BuildPlace,
   ): Promise<Result<Command, string | NotJudged>> {
     const { language } = main;
@@ -61,7 +61,8 @@ export class Builder {
       out,
       executable: join(bin, process.platform === 'win32' ? 'peer.exe' : 'peer'),
     };
-    const problem = await compile(project, join(folder, buildFolder));
+    const further = spares.map(({ path }) => `./${posix.relative(buildFolder, path)}`);
+    const problem = await compile(project, further, join(folder, buildFolder));
     if (problem !== null) return err(problem);
     // Cargo names an executable after its crate.
     const built = readdirSync(bin).filter((name) => !name.endsWith('.pdb'));
@@ -85,7 +86,11 @@ function mend(source: Source, folder: string): string {
   return path;
 }
 
-async function compile(project: Project, cwd: string): Promise<string | NotJudged | null> {
+async function compile(
+  project: Project,
+  spares: readonly string[],
+  cwd: string,
+): Promise<string | NotJudged | null> {
   const { build } = project.main.language;
   if (build === undefined) return null;
   const attempt = (sources: readonly string[]): Promise<ToolRun> => {
@@ -97,6 +102,7 @@ async function compile(project: Project, cwd: string): Promise<string | NotJudge
   // The other sources may be scraps, or be included by the main file.
   if (project.sources.length > 1 && (await attempt(project.sources.slice(0, 1))).code === 0)
     return null;
+  if (spares.length > 0 && (await attempt([...project.sources, ...spares])).code === 0) return null;
   return blame(whole, project);
 }
 

@@ -76,3 +76,10 @@ test('compiles the other sources with the main file, but no test and no copy', (
   const { companions } = choose({ ...texts, 'v1/peer.c': `${C};`, 'v1/disk.c': 'e' }).value;
   expect(companions.map(({ path }) => path).sort()).toEqual(['lib/json.c', 'log.c']);
 });
+
+test('remembers a source that only looks like a copy, and a file that may be a later version', () => {
+  const pathsOf = (sources) => sources.map(({ path }) => path);
+  expect(pathsOf(choose({ 'peer.c': C, 'log_copy.c': 'a' }).value.spares)).toEqual(['log_copy.c']);
+  const texts = { 'peer.py': PY, 'peer_final.py': PY2, 'peer (1).py': PY, 'old/peer.py': PY2 };
+  expect(pathsOf(choose(texts).value.versions)).toEqual(['peer_final.py']);
+});

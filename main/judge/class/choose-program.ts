@@ -18,6 +18,10 @@ export interface Program {
   readonly main: Source;
   /** Sources without a main function that may belong to it, for a compiler. */
   readonly companions: readonly Source[];
+  /** The other such sources, which look like copies. They are tried if the program doesn't build without them. */
+  readonly spares: readonly Source[];
+  /** Files that were passed over, but may be a later version of the main file. */
+  readonly versions: readonly Source[];
   /** What `tsc` has made of a main file in TypeScript. */
   readonly compiled: Source | null;
 }
@@ -122,14 +126,25 @@ export function chooseProgram(
       ? []
       : files.filter((file) => OTHER_SOURCE.test(file));
   const paths = [...left.map(({ path }) => path), ...rivals];
-  if (paths.length > 1)
-    return err({
-      reason: 'ambiguous',
-      text: `The program is ambiguous: it may be any of ${namesOf(paths)}.`,
-    });
+  if (paths.length > 1) return err(ambiguityOf(paths));
+  const others = written.filter(
+    (source) => source !== main && source.language === main.language && !TEST.test(source.path),
+  );
+  const isBuilt = main.language.build !== undefined;
+  const companions = isBuilt ? companionsOf(main, sources) : [];
   return ok({
     main,
-    companions: main.language.build === undefined ? [] : companionsOf(main, sources),
+    companions,
+    spares: isBuilt
+      ? others.filter((source) => !isEntry(source) && !companions.includes(source))
+      : [],
+    versions: others.filter(
+      (source) =>
+        isEntry(source) &&
+        /^peer/i.test(stemOf(source)) &&
+        !OLD.test(source.path) &&
+        withoutSpace(source.text) !== withoutSpace(main.text),
+    ),
     compiled: written.find((source) => isCompiledFrom(source, main)) ?? null,
   });
 }
@@ -156,6 +171,13 @@ function companionsOf(main: Source, sources: readonly Source[]): readonly Source
     })
     .sort((a, b) => isNear(a) - isNear(b));
   return [...new Map(companions.map((source) => [basename(source.path), source])).values()];
+}
+
+export function ambiguityOf(paths: readonly string[]): NotJudged {
+  return {
+    reason: 'ambiguous',
+    text: `The program is ambiguous: it may be any of ${namesOf(paths)}.`,
+  };
 }
 
 function namesOf(paths: readonly string[]): string {

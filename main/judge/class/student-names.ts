@@ -10,7 +10,7 @@ export interface StudentEntry {
 }
 
 const MOODLE = /^(?<key>(?<student>.+?)_(?<id>\d+))_assignsubmission_[a-z]+(?:_(?<uploaded>.*))?$/;
-const CANVAS = /^(?<student>[^\s\d]+?\d*)(?:_late)?_(?<id>\d+)_\d{3,}_(?<uploaded>.+)$/i;
+const CANVAS = /^(?<student>[^\s\d]+?\d*)(?:_late)?_(?<id>\d{3,})_\d{3,}_(?<uploaded>.+)$/i;
 /** Canvas numbers a file whose name the student has uploaded before: peer-1.py. */
 const UPLOAD_NUMBER = /-\d+(?=(?:\.tar)?\.\w+$|$)/;
 

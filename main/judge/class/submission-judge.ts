@@ -11,7 +11,7 @@ import {
   verdictOf,
 } from '../verdict.ts';
 import type { Builder } from './build.ts';
-import { chooseProgram } from './choose-program.ts';
+import { ambiguityOf, chooseProgram } from './choose-program.ts';
 import { placeCommand } from './given-command.ts';
 import { languageOf, type Source } from './languages.ts';
 import { missingToolIn } from './missing-tools.ts';
@@ -89,15 +89,19 @@ async function judgeCopy(
   }
   const chosen = chooseProgram({ files, omissions, sources: readSources(folder, files) }, starters);
   if (!chosen.ok) return unrun(chosen.error);
-  const { companions, compiled, main } = chosen.value;
+  const { companions, compiled, main, spares, versions } = chosen.value;
   const judge = async (main: Source): Promise<Judged> => {
-    const built = await builder.build({ main, companions }, place);
+    const built = await builder.build({ main, companions, spares }, place);
     if (!built.ok) return unrun(built.error, main.path);
     return { ...(await run(built.value, submission, task)), program: main.path };
   };
-  const judged = await judge(main);
+  const first = await judge(main);
   // Node runs less of TypeScript than `tsc` compiles.
-  return compiled !== null && hasNotAnswered(judged) ? judge(compiled) : judged;
+  const judged = compiled !== null && hasNotAnswered(first) ? await judge(compiled) : first;
+  const lacksPoints = judged.notJudged === null && judged.points < examination.stages.length;
+  return lacksPoints && versions.length > 0
+    ? unrun(ambiguityOf([main, ...versions].map(({ path }) => path)))
+    : judged;
 }
 
 function hasNotAnswered({ error, stages }: Verdict): boolean {
@@ -121,7 +125,9 @@ async function run(command: Command, { name }: Submission, task: SubmissionTask)
   const missing = text.startsWith('The program could not be started')
     ? ({ reason: 'missing-tool', text: text.replaceAll(command.cwd, 'the submission') } as const)
     : missingToolIn(text);
-  return missing === null ? verdict : verdictOf(examination.stages, [], missing);
+  return missing === null
+    ? verdict
+    : verdictOf(examination.stages, hasNotAnswered(verdict) ? [] : verdict.stages, missing);
 }
 
 /** The topmost sources. A file with a zero byte is left out: an executable may be named `run`. */

@@ -26,6 +26,7 @@ export function useCommandQuestion(text: string, send: () => void): CommandQuest
       onClose={() => setAsked(null)}
     >
       <p>{isTerminalCommand(asked) ? texts.words : texts.unknown}</p>
+      {asked === '/remind' && <p>{t.bookmarks.remind.instead}</p>}
     </ConfirmDialog>
   );
   function sendOrAsk(): void {

@@ -19,7 +19,7 @@ test.each([
 test.each([
   'ada@here.com @here.com @hereford @channel/core @channel-news',
   '@channel ops, look',
-  'at 1:100:5 in std::x::y, or https://a.example/:x:/@here',
+  'at 1:100:5 in std::x::y or x[:100:], or https://a.example/:x:/@here',
   '```\n@here :x:',
   '$$f :x: y$$',
 ])('%j is sent as typed', (typed) => {

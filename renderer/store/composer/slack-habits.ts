@@ -7,8 +7,8 @@ import type { MemberDevice } from '../../../shared/model.ts';
 /** A phone may capitalise it. `@here.com` and `@channel/core` are other names. */
 const BROADCAST = String.raw`${REFERENCE_START}@(?:[Hh]ere|[Cc]hannel|[Ee]veryone)(?![\p{L}\p{M}\p{N}]|[-_./@][\p{L}\p{N}])`;
 
-/** Adjacent shortcodes go together, because a skin tone follows its emoji. `std::x::y` has none. */
-const SHORTCODES = `(?<!:)(?:${SHORTCODE})+`;
+/** Adjacent shortcodes go together, because a skin tone follows its emoji. `std::x::y` and `x[:100:]` have none. */
+const SHORTCODES = `(?<![:\\[])(?:${SHORTCODE})+`;
 
 const replaceHabits = replacerOutsideLiterals(`${BROADCAST}|${SHORTCODES}`);
 

@@ -43,6 +43,8 @@ export const overview = {
       nextWeek: 'Am Montagmorgen',
       atTime: 'Zu einer Uhrzeit …',
       cancel: 'Erinnerung löschen',
+      instead:
+        'Für eine Erinnerung, die nur du siehst, wähle „Erinnere mich“ im Menü einer Nachricht.',
       when: 'Tag und Uhrzeit',
       past: 'Wähle eine Zeit in der Zukunft.',
       hint: 'Wenn Lockstep dann nicht läuft, erinnert es dich beim nächsten Start.',

@@ -42,6 +42,7 @@ export const overview = {
       nextWeek: 'On Monday morning',
       atTime: 'At a time…',
       cancel: 'Remove the reminder',
+      instead: 'For a reminder that only you see, choose “Remind me” in the menu of any message.',
       when: 'Day and time',
       past: 'Choose a time in the future.',
       hint: 'If Lockstep is not running then, it reminds you at its next start.',

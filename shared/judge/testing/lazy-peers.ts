@@ -26,7 +26,8 @@ class Sorts extends NamesHighest {
     this.heard.push(text);
   }
   onTimer() {
-    for (const text of this.heard.splice(0).sort()) this.deliver(++this.count, text);
+    for (const text of this.heard.splice(0).sort((a, b) => (a < b ? -1 : 1)))
+      this.deliver(++this.count, text);
   }
 }
 
