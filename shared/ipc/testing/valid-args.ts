@@ -46,6 +46,7 @@ function validFields(
       { [TOPIC]: 1 },
       [],
       null,
+      '22:00-07:00',
     ];
     const values = [preferred[field], ...choices, ...literal, ...inner, ...simple];
     const fitting = values.filter((value) => value !== undefined && v.is(schema, value));

@@ -48,7 +48,7 @@ export class FileTree {
   /** Called when saves begin to fail, and when they succeed again. Writers of documents don't await the save, so they see no error. */
   onSavingChanged: () => void = () => undefined;
   readonly #db: LeasedDatabase;
-  readonly #nodes = new Map<string, TreeNode>();
+  readonly #nodes: Map<string, TreeNode>;
   /** The paths whose nodes IndexedDB could not read. */
   readonly #unread: string[] = [];
   /** The paths whose nodes differ from the stored ones. */
@@ -61,8 +61,9 @@ export class FileTree {
   #isCollecting = false;
   #isFailing = false;
 
-  private constructor(db: LeasedDatabase) {
+  private constructor(db: LeasedDatabase, nodes: Map<string, TreeNode>) {
     this.#db = db;
+    this.#nodes = nodes;
   }
 
   static async load(db: LeasedDatabase): Promise<FileTree> {
@@ -70,7 +71,7 @@ export class FileTree {
       Promise.all([resultOf(store.getAllKeys()), resultOf(store.getAll())]),
     );
     const nodes = await Promise.all((stored as StoredNode[]).map(nodeIn));
-    const tree = new FileTree(db);
+    const tree = new FileTree(db, new Map());
     for (const [index, path] of (paths as string[]).entries()) {
       const node = nodes[index];
       if (node) tree.#nodes.set(path, node);
