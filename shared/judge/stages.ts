@@ -34,7 +34,7 @@ export const DEFAULT_RUNS: Readonly<Record<Stage, number>> = {
   return: 15,
   order: 15,
   'catch-up': 15,
-  partition: 140,
+  partition: 116,
 };
 
 /**
