@@ -96,10 +96,10 @@ export class SettingsTables {
   /** Keeps the settings' object the same while their row and the person's synced rows are. */
   readonly #settingsOf = lazyFor((local: LocalSettings) =>
     lazyFor<readonly Row[], Settings>(() => {
-      const synced = SYNCED_SETTINGS.map((name) => [
-        name,
-        this.synced.get(PERSON, name)?.value ?? DEFAULT_SETTINGS[name],
-      ]);
+      const synced = SYNCED_SETTINGS.flatMap((name) => {
+        const value = this.synced.get(PERSON, name)?.value ?? DEFAULT_SETTINGS[name];
+        return value === undefined ? [] : [[name, value]];
+      });
       return { ...local, ...Object.fromEntries(synced) } as Settings;
     }),
   );
