@@ -31,7 +31,7 @@ export function openWindow(
   }
 
   function handle(event: RendererEvent): void {
-    if (!isOpen || event.kind === 'command-chosen') return;
+    if (!isOpen || event.kind === 'command-chosen' || event.kind === 'group-changed') return;
     if (buffered !== null) return void buffered.push(event);
     const isOutdated =
       (event.kind === 'app-changed' && event.payload.selected !== screen.app.selected) ||
