@@ -33,7 +33,6 @@ import { isFormerMember } from '../../shared/model.ts';
 import { devicesOf, personKeyOf, selfMemberOf } from '../../shared/persons.ts';
 import { DAY_MS, HOUR_MS } from '../../shared/util/durations.ts';
 import { EMPTY_FOLD_STATE, foldEntries } from '../../shared/view/fold.ts';
-import { advance } from '../host/clock.ts';
 import { MAIL_ONLY, mailboxAt, setClockAfter } from './fixtures/frozen-mailbox.ts';
 import { frozenData, RELEASES, releasesSince } from './releases.ts';
 
@@ -69,14 +68,6 @@ describe.each(releasesSince('74bf3fa6'))('of %s', (release) => {
 
     relay.reappear();
     ada = await start(1);
-    await quit(ada);
-    // Ben has named no weekly key yet, and nothing is sealed for his lasting one.
-    ben = await start(2);
-    await advance(10_000);
-    expect([...(await finalTexts(ben)), ...pendingTexts(ben)]).not.toContain(texts[2]);
-    await quit(ben);
-    ada = await start(1);
-    await advance(10_000);
     await quit(ada);
     ben = await start(2);
     await until(async () =>

@@ -52,10 +52,10 @@ export class LetterSealer {
     const { current } = mailStore.weeklyKeys;
     const sealer = this.#sealerOf(current);
     const hasRecords = !isBare(letter);
-    // A device that has named no weekly key is left out. It asks for a refill, and so names one.
+    // Stored mail keys may lack a weekly key, until their device runs again. Leaving it out would report a letter as posted that nobody can open.
     const boxesOf = (some: readonly MailDevice[]): readonly string[] =>
       hasRecords
-        ? [current.box, ...some.flatMap((device) => mailStore.weeklyKeyOf(device) ?? [])]
+        ? [current.box, ...some.map((device) => mailStore.weeklyKeyOf(device) ?? device.box)]
         : [keys.box, ...some.map(({ box }) => box)];
     await sealer.prepare(boxesOf(devices));
     if (hasRecords) {
