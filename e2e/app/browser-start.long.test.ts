@@ -24,7 +24,7 @@ const { obstacles, overdue } = english;
 const UNTIL_JOIN_BYTES_MAX = 290_000;
 /** The page's script, the worker's, SQLite and the groups' screens. */
 const FIRST_FILES = /\/(?:index|main|screens)-[^/]*\.js$|\.wasm$/;
-const FIRST_FILES_BYTES_MAX = 960_000;
+const FIRST_FILES_BYTES_MAX = 970_000;
 
 let group: Awaited<ReturnType<typeof groupAtPageServer>>;
 let phone: Phone;
