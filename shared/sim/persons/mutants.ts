@@ -118,7 +118,7 @@ export const PERSON_MUTANTS: Readonly<Record<string, SourceEdit>> = {
     replace: 'span !== undefined',
   },
   'name-is-for-a-device': {
-    file: '../record/profile-directory.ts',
+    file: '../record/directories/profile-directory.ts',
     find: 'this.#persons().finalPersonOf(device)',
     replace: 'device',
   },
